@@ -26,3 +26,14 @@ test('a form shows only the settings of the preset, with its defaults', () => {
 test('choosing another preset keeps only the changes that mean the same there', () => {
   expect(withPreset(plugin, { shared: 't', level: 'medium', own: 'p' }, 'b')).toEqual({ preset: 'b', shared: 't' });
 });
+
+test('a form does not offer the option that stands for the preset’s default', () => {
+  const general = { key: 'keepAlive', kind: 'choice', value: 'default', options: ['default', 'on', 'off'] } as const;
+  const product = {
+    protocol: { settings: [general] },
+    presets: { ...presets, settingsFor: () => [{ ...general, value: 'on' }] },
+  };
+  expect(formSettings(product, {})).toEqual([
+    { setting: { ...general, value: 'on', options: ['on', 'off'] }, value: 'on' },
+  ]);
+});

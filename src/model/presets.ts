@@ -27,8 +27,14 @@ export function formSettings(
   return (presets?.settingsFor(config) ?? protocol.settings).map((setting) => {
     const general = protocol.settings.find(({ key }) => key === setting.key)!.value;
     const given = config[setting.key] ?? general;
-    return { setting, value: given === general ? setting.value : given };
+    return { setting: withoutPlaceholder(setting, general), value: given === general ? setting.value : given };
   });
+}
+
+/** An option that stands for the preset's default would only jump to that default. */
+function withoutPlaceholder(setting: Setting, general: Plain): Setting {
+  if (setting.kind !== 'choice' || setting.value === general) return setting;
+  return { ...setting, options: setting.options.filter((option) => option !== general) };
 }
 
 /** Chooses another preset. A changed setting is kept only if the new preset has it too, with the same default. */

@@ -1,7 +1,7 @@
 /** The actions of a walk, with their checks. An action that the screen does not offer does nothing. */
 import { lastMessagesOfRounds } from '#app/narration/rounds/narrator.ts';
 import { readingOf } from '#app/narration/rounds/stops.ts';
-import { changeSingleRun } from '#app/play/compare/start.ts';
+import { changeRun } from '#app/play/compare/change-run.ts';
 import { isolateNode } from '#kernel/cuts.ts';
 import { repairsOf } from '#app/play/faults/faults.ts';
 import { serverActions } from '#app/play/faults/server-actions.ts';
@@ -133,7 +133,7 @@ export const ACTIONS = {
   async rule(walker, _, option) {
     const { plugin, scenario, script } = walker.state.branch;
     const off = scenario.off.length > 0 ? [] : withRulesOff([], [pick(plugin.rules, option)!.id]);
-    await changeSingleRun(walker.lab, { off });
+    await changeRun(walker.lab, { off });
     const { branch, problem } = walker.state;
     walker.check(
       'Rule',

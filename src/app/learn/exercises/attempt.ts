@@ -1,13 +1,16 @@
 /** Evaluates a branch as an attempt at an exercise. Used by both the page and `consensus-lab grade`. */
-import type { Branch } from '#app/run/branch.ts';
+import { removeNodes } from '#app/play/start/other-nodes.ts';
+import { latestAt, upcoming, type Branch } from '#app/run/branch.ts';
 import { watchGoal } from '#checks/goals/evaluate.ts';
-import { actionsBetween } from '#checks/goals/checked-run.ts';
+import { actionsBetween, type CheckedRun } from '#checks/goals/checked-run.ts';
 import { obstaclesOf, type Obstacle } from '#checks/goals/obstacles.ts';
 import { parseGoal } from '#checks/goals/syntax/parse.ts';
+import { nodesOf } from '#model/choice-nodes.ts';
+import type { Choice } from '#model/choice.ts';
 import { print } from '#model/text.ts';
 import type { Scripted } from '#model/trace.ts';
 import { lastSeq, type Exercise } from './exercise.ts';
-import { addedLines, scenarioChange, startOf, type StartChange } from './start-change.ts';
+import { addedLines, hasOtherOptions, scenarioChange, startOf, withNodesOf, type StartChange } from './start-change.ts';
 
 export interface Standing {
   /** How the starting run was changed, if it was. Any change invalidates the attempt. */
@@ -29,22 +32,54 @@ export function watchAttempt(exercise: Exercise, branch: Branch): (cursor?: numb
   const changed = scenarioChange(exercise, branch.scenario);
   if (changed !== null) return () => ({ ...UNTRIED, changed });
   const start = startOf(exercise, branch.scenario);
-  const from = lastSeq(start);
-  const actionsSoFar = collectActions(branch, addedLines(start.scenario, branch.scenario));
+  const added = addedLines(withNodesOf(exercise, start.scenario, branch.scenario), branch.scenario);
+  const actionsSoFar = collectActions(branch, added);
   const run = { ...branch, script: actionsSoFar() };
+  const isVaried = hasOtherOptions(start, branch.scenario);
+  const watchers = new Map<number, (cursor: number) => Standing>();
+  return (cursor = lastSeq(branch)) => {
+    const actions = actionsSoFar();
+    const from = startByEvent(start, actions) ?? (isVaried ? startByTime(start, branch, actions) : null);
+    if (from === null) return { ...UNTRIED, changed: 'past' };
+    if (!watchers.has(from)) watchers.set(from, watchFrom(exercise, run, from));
+    return watchers.get(from)!(cursor);
+  };
+}
+
+/** The event at which the student took over, or null if the actions before it are not those of the start. */
+function startByEvent(start: Branch, actions: readonly Scripted[]): number | null {
+  const from = lastSeq(start);
   const past = (script: readonly Scripted[]) =>
     script
       .filter(([seq]) => seq < from)
       .map(([seq, at, choice]) => `${seq} ${at} ${print(choice)}`)
       .join('\n');
+  return past(actions) === past(start.script) ? from : null;
+}
+
+/** Like `startByEvent`, for a run whose rules or settings lead to other events, messages and nodes. */
+function startByTime(start: Branch, branch: Branch, actions: readonly Scripted[]): number | null {
+  const { now } = start.moments.at(-1)!.world;
+  if (branch.moments.at(-1)!.world.now < now && (upcoming(branch)?.[0] ?? Infinity) <= now) return null;
+  const [given, [own]] = [actions.slice(0, start.script.length), actions.slice(start.script.length)];
+  const [were, are] = [start.scenario.servers, branch.scenario.servers];
+  const unshared = [...were, ...are].filter((id) => !were.includes(id) || !are.includes(id));
+  const textOf = (choice: Choice): string =>
+    'packet' in choice ? `${choice.type} ${nodesOf(choice).join()}` : print(removeNodes(choice, unshared));
+  const describe = (script: readonly Scripted[]) =>
+    script.map(([, at, choice]) => `${at} ${textOf(choice)}`).join('\n');
+  if (describe(given) !== describe(start.script) || (own !== undefined && own[1] < now)) return null;
+  return Math.min(latestAt(branch, now), own?.[0] ?? Infinity);
+}
+
+function watchFrom(exercise: Exercise, run: CheckedRun, from: number): (cursor: number) => Standing {
   const goal = exercise.goal === '' ? null : parseGoal(exercise.goal);
   const reaches = goal === null ? null : watchGoal(goal, run, from);
   const obstacles = (goal === null ? [] : obstaclesOf(goal)).map(([name, formula]) => ({
     name,
     comes: watchGoal(formula, run, from),
   }));
-  return (cursor = lastSeq(branch)) => {
-    if (past(actionsSoFar()) !== past(start.script)) return { ...UNTRIED, changed: 'past' };
+  return (cursor) => {
     const reached = reaches?.() ?? null;
     const obstacle = reached === null ? obstacles.find(({ comes }) => comes(cursor) !== null) : undefined;
     return {

@@ -11,7 +11,7 @@ import { watchAttempt, type Standing } from './attempt.ts';
 import { lastSeq, traceOf, untouchedRun, type Exercise } from './exercise.ts';
 import { findGoalAhead } from './goal-ahead.ts';
 import { answerIn, parametersOf } from './link.ts';
-import { changeableNames } from './start-change.ts';
+import { changeableNames, hasOtherOptions } from './start-change.ts';
 import { exerciseStrings } from './strings/en.ts';
 
 export interface ExerciseState extends Standing {
@@ -87,7 +87,10 @@ export class ExercisePlayer {
 
   /** True if the next round could give away the answer. The student may replay what led up to the question. */
   get waits(): boolean {
-    return this.isAsking() && this.lab.store.getState().cursor >= lastSeq(this.exercise.start);
+    const { branch, cursor } = this.lab.store.getState();
+    const { start } = this.exercise;
+    // With other rules or settings, the next round may lie beyond the question at any event.
+    return this.isAsking() && (cursor >= lastSeq(start) || hasOtherOptions(start, branch.scenario));
   }
 
   /** The event at which Next round stops: that of the open question, or the one that answers it. */

@@ -1,4 +1,5 @@
 /** Checks whether a student's scenario still matches the exercise. */
+import { withConfig } from '#app/play/start/with-config.ts';
 import { firstBranch, type Branch } from '#app/run/branch.ts';
 import { asOfFormatOf } from '#app/share/format.ts';
 import { findDifference } from '#app/share/scenario-difference.ts';
@@ -37,9 +38,20 @@ export function startOf(exercise: Exercise, scenario: Scenario): Branch {
   return playOn(firstBranch(start.plugin, given), challenge.begins);
 }
 
+/** Whether the attempt's rules or settings differ from the start's, so that its events have other numbers. */
+export function hasOtherOptions({ plugin, scenario }: Branch, { off, config }: Scenario): boolean {
+  return findDifference(plugin.protocol, scenario, { ...scenario, off, config }) !== null;
+}
+
+/** The given scenario with the nodes and the plan that follow from an attempt's settings. */
+export function withNodesOf({ start }: Exercise, given: Scenario, attempt: Scenario): Scenario {
+  if (findDifference(start.plugin.protocol, given, { ...given, config: attempt.config }) === null) return given;
+  return { ...withConfig(start.plugin, given, attempt.config).scenario, config: given.config };
+}
+
 export function scenarioChange(exercise: Exercise, scenario: Scenario): StartChange | null {
   const { plugin } = exercise.start;
-  const given = givenScenario(exercise, scenario);
+  const given = withNodesOf(exercise, givenScenario(exercise, scenario), scenario);
   const free = changeableNames(exercise);
   const fixed = (one: Scenario): Scenario => ({
     ...one,

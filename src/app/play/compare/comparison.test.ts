@@ -22,7 +22,8 @@ import { findMismatches } from './mismatches.ts';
 import { nodeDifferences } from './node-differences.ts';
 import { forProtocol } from './other-protocol.ts';
 import { mapPair } from './pair.ts';
-import { changeRun, compareWith } from './start.ts';
+import { changeRun } from './change-run.ts';
+import { compareWith } from './start.ts';
 import { runTitles } from './titles.ts';
 
 afterEach(() => void vi.unstubAllGlobals());
@@ -191,7 +192,7 @@ test(
 test('the comparison survives a change to either run, and ends when B is kept or another scenario opens', async () => {
   const { a, comparison } = await beside(await idleLab(raft, calm), multiPaxos);
   await a.choose(parse('crash n1'), 300);
-  await changeRun(comparison, 0, { off: ['vote-once'] });
+  await changeRun(a, { off: ['vote-once'] });
   expect(comparison.branches.map(({ scenario }) => scenario.off)).toEqual([['vote-once'], []]);
   await comparison.keep(1);
   expect([comparisonOf(a).getState(), at(a).plugin, done(a)]).toEqual([null, multiPaxos, ['300 crash n1']]);

@@ -13,6 +13,7 @@ import type { TimelineState } from '#app/screen/timeline.ts';
 import type { Millis } from '#model/protocol.ts';
 import { print } from '#model/text.ts';
 import { explainRefusal } from '#model/strings/strings.ts';
+import { setupAfter } from './changed-setup.ts';
 import { differences, type Difference } from './differences.ts';
 import { concludePair, type PairEnding } from './ending.ts';
 import { LETTERS, mapPair, otherSide, SIDES, type Pair, type Side } from './pair.ts';
@@ -144,10 +145,10 @@ export class Comparison {
   }
 
   /** Runs a task that may open another run in A without ending the comparison. Call only from the screen's queue. */
-  async replacing(task: () => Promise<unknown>): Promise<void> {
+  async replacing<T>(task: () => Promise<T>): Promise<T> {
     this.isReplacing = true;
     try {
-      await task();
+      return await task();
     } finally {
       this.isReplacing = false;
     }
@@ -175,7 +176,8 @@ export class Comparison {
       // If B is one of A's branches, switch to that branch so that the others are kept.
       const own = a.store.getState().branches.find((other) => isSameRun(other, branch));
       const { original, branch: before } = a.store.getState();
-      const isVariant = findDifference(plugin.protocol, before.scenario, branch.scenario, ['off', 'config']) === null;
+      const variant = plugin === before.plugin && setupAfter({ branch: before, original }, branch.scenario).scenario;
+      const isVariant = variant && findDifference(plugin.protocol, variant, branch.scenario) === null;
       const source = isVariant ? original : null;
       if (own === undefined) await a.run.openShared(plugin, { trace, position: cursor, checksum: null }, source, true);
       else a.run.openBranch(own.id);

@@ -2,6 +2,7 @@
  * Finds the ways in which two runs did not get the same experiment. It reads only the runs, so it is also right after
  * Undo, and for a link or a file.
  */
+import { removeNodes } from '#app/play/start/other-nodes.ts';
 import { routeOf } from '#app/play/requests/address.ts';
 import type { Branch } from '#app/run/branch.ts';
 import { dropsLastMessage } from '#app/run/last-messages.ts';
@@ -18,7 +19,7 @@ import type { Planned } from '#model/trace.ts';
 import { endsOf, wasPlanned, type World } from '#model/world.ts';
 import { canRunLine } from './other-protocol.ts';
 import { LETTERS, mapPair, otherSide, SIDES, type Pair } from './pair.ts';
-import { firstMembersOf, ownSpares, removeSpares } from './spares.ts';
+import { firstMembersOf, ownSpares } from './spares.ts';
 import { comparisonStrings } from './strings/en.ts';
 import type { Position } from './summary.ts';
 
@@ -96,7 +97,7 @@ function unmatchedActions(own: Position, other: Position): readonly Planned[] {
   let unmatched = actionsIn(own).filter(({ before, line }) => !dropsLastMessage(before, line[1]));
   for (const isByRole of [false, true]) {
     const keyIn = ({ branch }: Position, { line, before }: Action): string =>
-      keyOf(renameNodes(removeSpares(line[1], spares), (id) => (isByRole ? roleOf(branch, before, id) : id)));
+      keyOf(renameNodes(removeNodes(line[1], spares), (id) => (isByRole ? roleOf(branch, before, id) : id)));
     unmatched = unmatched.filter((action) => {
       const index = others.findIndex(
         (one) => one.line[0] === action.line[0] && keyIn(other, one) === keyIn(own, action),

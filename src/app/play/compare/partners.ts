@@ -1,4 +1,5 @@
 /** The protocols that the page offers for a comparison, and the scenario that it gives them. */
+import { removeNodes } from '#app/play/start/other-nodes.ts';
 import type { Branch } from '#app/run/branch.ts';
 import { leaderOf } from '#kernel/plan.ts';
 import { play } from '#kernel/replay.ts';
@@ -8,7 +9,7 @@ import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Planned, Scenario } from '#model/trace.ts';
 import type { Setup } from './counterpart.ts';
 import { canRunLine, forProtocol, type Translated } from './other-protocol.ts';
-import { firstMembersOf, removeSpares } from './spares.ts';
+import { firstMembersOf } from './spares.ts';
 
 /** How much of a plan is tried to see whether its requests find a leader. */
 const TRIAL_EVENTS = 2_000;
@@ -38,7 +39,7 @@ export function forPartner(from: Setup, plugin: ProtocolPlugin): Translated {
   const spares = from.scenario.servers.filter((id) => !servers.includes(id));
   const { stopped: down = [], ...rest } = from.scenario;
   const stopped = down.filter((id) => servers.includes(id));
-  const plan = rest.plan.map(([at, choice]): Planned => [at, removeSpares(choice, spares)]);
+  const plan = rest.plan.map(([at, choice]): Planned => [at, removeNodes(choice, spares)]);
   const scenario = { ...rest, servers, plan, ...(stopped.length > 0 && { stopped }) };
   return unaddressLeaderless(electEarly(forProtocol({ plugin: from.plugin, scenario }, plugin)));
 }

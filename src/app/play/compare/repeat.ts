@@ -1,16 +1,18 @@
 /** The choices that repeat an action in a run whose servers or messages may differ. */
+import { addNodes, removeNodes } from '#app/play/start/other-nodes.ts';
 import { dropsLastMessage, dropsOf, messagesFrom } from '#app/run/last-messages.ts';
 import type { Choice } from '#model/choice.ts';
 import { endsOf } from '#model/world.ts';
 import { counterpart, type Situation } from './counterpart.ts';
-import { addSpares, ownSpares, removeSpares } from './spares.ts';
+import { ownSpares } from './spares.ts';
 
 /** Returns null if the other run has no such message, node or command. */
 export function repeatChoice(choice: Choice, from: Situation, to: Situation): readonly Choice[] | null {
   const isOtherSystem = from.scenario.protocol !== to.scenario.protocol || from.scenario.config !== to.scenario.config;
   if (isOtherSystem && 'packet' in choice && [from, to].every(({ world }) => dropsLastMessage(world, choice)))
     return loseLastMessages(choice.packet, from, to);
-  const resized = addSpares(removeSpares(choice, ownSpares(from, to)), ownSpares(to, from), from.scenario.servers);
+  const shared = from.scenario.servers.filter((id) => to.scenario.servers.includes(id));
+  const resized = addNodes(removeNodes(choice, ownSpares(from, to)), ownSpares(to, from), shared);
   const same = counterpart(resized, from, to);
   return same && [same];
 }

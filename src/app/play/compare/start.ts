@@ -1,4 +1,4 @@
-/** Starts a comparison from the user's selection, or restarts it with a change. */
+/** Starts a comparison from the user's selection. */
 import type { Branch } from '#app/run/branch.ts';
 import { Lab } from '#app/lab.ts';
 import { controllerOf } from '#app/play/stepping/controller.ts';
@@ -6,14 +6,12 @@ import { panelIdsIn } from '#app/screen/scenario-picture.ts';
 import type { Shared } from '#app/share/shared.ts';
 import type { LoadError } from '#app/share/strings/load-error.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
-import type { Scenario, Trace } from '#model/trace.ts';
+import type { Trace } from '#model/trace.ts';
 import { carryOver } from './carry-over.ts';
 import { comparisonOf } from './comparison-status.ts';
 import { Comparison } from './comparison.ts';
 import type { Setup } from './counterpart.ts';
 import { differences } from './differences.ts';
-import { LETTERS, type Side } from './pair.ts';
-import { comparisonStrings } from './strings/en.ts';
 
 /** Opens a second run next to the lab's run, replacing any existing one. Call only from the screen's queue. */
 export async function openBeside(
@@ -51,52 +49,10 @@ export function compareWith(lab: Lab, other: Setup | Branch): Promise<void> {
   return lab.screen.act(lab.run, task, undefined);
 }
 
-/** Changes the rules or settings of one of the two runs, keeping the time on screen. */
-export function changeRun(comparison: Comparison, side: Side, change: Partial<Scenario>): Promise<void> {
-  const [lab] = comparison.labs;
-  const task = async (): Promise<void> => {
-    const { time } = lab.store.getState();
-    const branch = comparison.branches[side];
-    const { run } = comparison.labs[side];
-    const { trace, leftOut } = await carryOver(branch, { ...branch, scenario: { ...branch.scenario, ...change } });
-    await comparison.replacing(() =>
-      run.openShared(branch.plugin, atStart(trace), run.store.getState().original, true),
-    );
-    await run.reach(time);
-    reportLeftOut(lab, side, leftOut);
-  };
-  return lab.screen.act(lab.run, task, undefined);
-}
-
-/**
- * Changes the settings of a single run, keeping the time on screen and the times of the user's actions. Use it for changes
- * after which the run has different events.
- */
-export function changeSingleRun(lab: Lab, change: Partial<Scenario>): Promise<void> {
-  const task = async (): Promise<void> => {
-    const { branch, time, about, original } = lab.store.getState();
-    const { trace, leftOut } = await carryOver(branch, { ...branch, scenario: { ...branch.scenario, ...change } });
-    await lab.run.openShared(branch.plugin, { ...atStart(trace), about }, original, true);
-    await lab.run.reach(time);
-    reportLeftOut(lab, null, leftOut);
-  };
-  return lab.screen.act(lab.run, task, undefined);
-}
-
 function traceOf({ scenario, script, moments }: Branch): Trace {
   return { version: 1, scenario, script, length: moments.length - 1 };
 }
 
 function atStart(trace: Trace): Shared {
   return { trace, position: 0, checksum: null };
-}
-
-function reportLeftOut(lab: Lab, side: Side | null, lines: readonly string[]): void {
-  const { problems } = comparisonStrings[lab.store.getState().language];
-  if (lines.length > 0)
-    lab.showProblem({
-      kind: 'choice',
-      title: problems.notAll,
-      detail: problems.leftOut(side === null ? null : LETTERS[side], lines),
-    });
 }

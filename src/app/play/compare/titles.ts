@@ -2,7 +2,7 @@
 import type { Branch } from '#app/run/branch.ts';
 import { completeSettings } from '#kernel/initial-world.ts';
 import type { Language } from '#model/language.ts';
-import { presetIn } from '#model/presets.ts';
+import { formSettings, presetIn } from '#model/presets.ts';
 import { print } from '#model/text.ts';
 import { mapPair, otherSide, type Pair } from './pair.ts';
 import { comparisonStrings } from './strings/en.ts';
@@ -25,10 +25,12 @@ function ownSettings({ plugin, scenario }: Branch, other: Branch, language: Lang
   const { title: strings } = comparisonStrings[language];
   const { settings, values } = plugin.strings[language];
   const [own, others] = mapPair([scenario, other.scenario], ({ config }) => completeSettings(plugin.protocol, config));
+  // A default that depends on the product is stored as a placeholder.
+  const inForm = formSettings(plugin, scenario.config);
   return plugin.protocol.settings
     .filter(({ key }) => own[key] !== others[key])
     .map((setting) => {
-      const value = own[setting.key]!;
+      const value = inForm.find((one) => one.setting.key === setting.key)?.value ?? own[setting.key]!;
       const unit = setting.kind === 'number' ? (values[setting.unit] ?? setting.unit) : '';
       const shown = setting.kind === 'choice' ? (values[String(value)] ?? value) : value;
       return strings.setting(settings[setting.key]?.title ?? setting.key, shown, unit);

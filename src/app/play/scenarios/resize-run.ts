@@ -1,6 +1,7 @@
 /** Changes the number of servers of the run on screen. The plugin decides whether its starting state allows that. */
 import type { Lab } from '#app/lab.ts';
 import { problemIn } from '#app/share/scenario.ts';
+import type { Problem } from '#app/state.ts';
 import { sentence, sentenceIn, type Sentence } from '#model/sentence.ts';
 import { foundersOf, listsMembers, withClusterSize } from '#app/play/start/cluster-size.ts';
 import { emptyDiskOf } from '#app/play/start/larger.ts';
@@ -41,12 +42,20 @@ export async function resizeRun(lab: Lab, size: number): Promise<void> {
   await startNodes(lab);
   const leftOut = base.plan.length - scenario.plan.length;
   const clusterOf = (one: Scenario) => ({ plan: one.plan, servers: foundersOf(plugin, one) });
-  if (leftOut <= 0 && splitsAlike(clusterOf(base), clusterOf(scenario))) return;
+  const splitsDifferently = !splitsAlike(clusterOf(base), clusterOf(scenario));
+  const hadActions = branch.script.length > 0;
+  if (leftOut <= 0 && !splitsDifferently && !hadActions) return;
   lab.showProblem((language) => {
     const strings = startStrings[language].resize;
-    return leftOut > 0
-      ? { kind: 'choice', title: strings.shortened, detail: strings.leftOut(leftOut, originalSize) }
-      : { kind: 'choice', title: strings.changed, detail: strings.splitsDifferently(originalSize) };
+    const notice = (title: string, ...sentences: string[]): Problem => ({
+      kind: 'choice',
+      title,
+      detail: joinSentences(hadActions ? [...sentences, strings.withoutActions] : sentences),
+    });
+    if (leftOut > 0) return notice(strings.shortened, strings.leftOut(leftOut, originalSize));
+    return splitsDifferently
+      ? notice(strings.changed, strings.splitsDifferently(originalSize))
+      : notice(strings.restarted);
   });
 }
 

@@ -3,7 +3,7 @@
  * @module-tag slow
  */
 import { expect, test } from 'vitest';
-import { changeSingleRun } from '#app/play/compare/start.ts';
+import { changeRun } from '#app/play/compare/change-run.ts';
 import { linkTo } from '#app/site/address/address.ts';
 import { leaderOf } from '#kernel/plan.ts';
 import { plugins } from '#protocols/index.ts';
@@ -32,11 +32,11 @@ test('resizing keeps the user’s rules and settings, and reversing every change
   const { config } = lab.store.getState().branch.scenario;
   const change = { off: ['noop-at-start'], config: { ...config, heartbeat: 100 } };
   await resizeRun(lab, 5);
-  await changeSingleRun(lab, change);
+  await changeRun(lab, change);
   await resizeRun(lab, 3);
   expect(lab.store.getState().branch.scenario).toMatchObject(change);
   expect(lab.store.getState().scenarioId).toBeNull();
-  await changeSingleRun(lab, { off: [], config });
+  await changeRun(lab, { off: [], config });
   expect(lab.store.getState().scenarioId).toBe('new-leader');
 });
 

@@ -1,6 +1,7 @@
 /** The fields of the Compare dialog for each kind of second run. */
 import { useEffect, useLayoutEffect, useMemo, useState } from 'react';
 import type { Branch } from '#app/run/branch.ts';
+import { setupAfter } from '#app/play/compare/changed-setup.ts';
 import type { Setup } from '#app/play/compare/counterpart.ts';
 import { forPartner, partnersOf } from '#app/play/compare/partners.ts';
 import { startProblem } from '#app/share/start-problem.ts';
@@ -11,6 +12,7 @@ import { workInSlices } from '#app/learn/guide/in-slices.ts';
 import { chosenSettings } from '#app/share/scenario.ts';
 import type { LoadError } from '#app/share/strings/load-error.ts';
 import { explain } from '#app/share/strings/strings.ts';
+import { formSettings, presetIn } from '#model/presets.ts';
 import type { Plain, RuleId, Setting } from '#model/protocol.ts';
 import { sentenceIn } from '#model/sentence.ts';
 import { Field } from '#ui/shared/dialog/DialogFrame.tsx';
@@ -111,40 +113,51 @@ export function ExampleChoice({ propose }: ChoiceProps) {
 export function SettingChoice({ propose }: ChoiceProps) {
   const strings = useStrings(compareStrings).dialog;
   const said = useProtocolStrings().settings;
-  const settings = useLabState(({ plugin }) => plugin.protocol.settings);
+  const { plugin, scenario } = useLabState(({ branch }) => branch);
+  const settings = useMemo(() => {
+    const { presets } = plugin;
+    const product = presets && { setting: presets.setting, value: presetIn(presets, scenario.config) };
+    return [...(product === undefined ? [] : [product]), ...formSettings(plugin, scenario.config)];
+  }, [plugin, scenario]);
   const [chosen, choose] = useDraftField('setting', '');
-  const setting = settings.find(({ key }) => key === chosen) ?? settings[0];
+  const { setting, value = null } = settings.find((one) => one.setting.key === chosen) ?? settings[0] ?? {};
   useLayoutEffect(() => {
     if (setting === undefined) propose(null);
   }, [propose, setting]);
   if (setting === undefined) return <Hint text={strings.noSettings} />;
-  const options = settings.map(({ key }) => [key, said[key]?.title ?? key] as const);
+  const options = settings.map(({ setting: { key } }) => [key, said[key]?.title ?? key] as const);
   return (
     <>
       <Select label={strings.kinds.setting} value={setting.key} options={options} change={choose} />
       <Hint text={said[setting.key]?.text} />
-      <SettingValue key={setting.key} setting={setting} propose={propose} />
+      <SettingValue key={setting.key} setting={setting} current={value} propose={propose} />
     </>
   );
 }
 
-function SettingValue({ setting, propose }: Pick<ChoiceProps, 'propose'> & { readonly setting: Setting }) {
+interface SettingValueProps extends Pick<ChoiceProps, 'propose'> {
+  readonly setting: Setting;
+  /** The setting's value in run A. */
+  readonly current: Plain;
+}
+
+function SettingValue({ setting, current, propose }: SettingValueProps) {
   const strings = useStrings(compareStrings).dialog;
   const { problems, title } = useStrings(comparisonStrings);
   const protocolStrings = useProtocolStrings();
   const language = useLabState((state) => state.language);
-  const { plugin, scenario } = useLabState(({ branch }) => branch);
-  const current = scenario.config[setting.key] ?? setting.value;
+  const { branch, original } = useLabState(({ branch, original }) => ({ branch, original }));
   const [value, setValue] = useDraftField(`value of ${setting.key}`, anotherValue(setting, current));
   const outcome = useMemo((): Setup | string => {
     if (value === current || Number.isNaN(value)) return strings.sameValue;
     const loadErrors: LoadError[] = [];
     chosenSettings(loadErrors, [setting], { [setting.key]: value });
     if (loadErrors[0] !== undefined) return explain(loadErrors[0], language);
-    const setup = { plugin, scenario: { ...scenario, config: withSetting(scenario.config, setting, value) } };
+    const config = withSetting(branch.plugin, branch.scenario.config, setting, value);
+    const setup = setupAfter({ branch, original }, { config });
     const why = startProblem(setup);
     return why === null ? setup : problems.cannotStart(sentenceIn(why, language));
-  }, [plugin, scenario, setting, value, current, language, strings, problems]);
+  }, [branch, original, setting, value, current, language, strings, problems]);
   useLayoutEffect(() => propose(typeof outcome === 'string' ? null : outcome), [propose, outcome]);
   const inWords = (text: string) => valueText(protocolStrings, text);
   const unit = setting.kind === 'number' ? inWords(setting.unit) : '';

@@ -13,7 +13,7 @@ type Names = Pick<ComponentProps<'input'>, 'aria-label' | 'aria-labelledby' | 'a
 interface Props extends Names {
   readonly setting: Exclude<Setting, { kind: 'switch' }>;
   readonly value: Plain;
-  readonly change: (value: Plain) => void;
+  readonly change: (value: Plain) => unknown;
   readonly inWords: (option: string) => string;
   /**
    * When typing is reported. `always` reports every edit, and `valid` only numbers that the setting allows. `enter`

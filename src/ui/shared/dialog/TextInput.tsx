@@ -7,7 +7,10 @@ import { withDecimalPoint } from '#base/decimal-comma.ts';
 import { toHalfWidth } from '#base/half-width.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 
-/** If `valid` returns false, the text is marked as invalid and the form rejects it. `entered` is called after Enter. */
+/**
+ * If `valid` returns false, the text is marked as invalid and the form rejects it. `entered` is called after Enter. If
+ * `commit` returns a promise, the field shows `initial` again once that resolves, so that a refused text does not stay.
+ */
 export function TextInput({
   initial,
   commit,
@@ -16,12 +19,12 @@ export function TextInput({
   ...rest
 }: {
   readonly initial: string;
-  readonly commit: (typed: string) => void;
+  readonly commit: (typed: string) => unknown;
   readonly entered?: () => void;
   readonly valid?: (typed: string) => boolean;
 } & Omit<React.ComponentProps<'input'>, 'value' | 'onChange' | 'onBlur' | 'onKeyDown' | 'className'>) {
   const [typed, setTyped] = useState(initial);
-  const [known, setKnown] = useState(initial);
+  const [known, setKnown] = useState<string | null>(initial);
   if (known !== initial) {
     setKnown(initial);
     setTyped(initial);
@@ -29,7 +32,8 @@ export function TextInput({
   // The field itself is never rewritten, because that would interrupt an input method.
   const text = rest.inputMode === 'decimal' ? withDecimalPoint(toHalfWidth(typed)) : typed;
   const take = (): void => {
-    if (typed !== initial) commit(text);
+    const committing = typed === initial ? null : commit(text);
+    if (committing instanceof Promise) void committing.then(() => setKnown(null));
   };
   return (
     <input

@@ -136,9 +136,11 @@ const en = {
     onlyIn: (choice: string, run: string) => `“${choice}” was applied only to ${run}.`,
     notIn: (run: string, why: string | null) =>
       why === null ? `${run} has no such message, node or command.` : `In ${run}: ${why}`,
-    notAll: 'Some of your actions could not be repeated.',
+    notAll: 'Some actions could not be repeated.',
     leftOut: (run: string | null, lines: readonly string[]) =>
       `Skipped because they are not possible in ${run ?? 'the new run'}: ${quoteLines(lines)}.`,
+    cutShort: 'The run could not be replayed to the end',
+    impossible: 'The servers cannot start with this setting, so the run was not changed.',
     noDisks: 'B starts with empty disks, because initial disk contents are specific to a protocol.',
     cannotStart: (why: string) => `B cannot start with these servers and settings: ${why}`,
     secondRun: {

@@ -4,7 +4,7 @@
  */
 import type { ReactNode } from 'react';
 import type { ProtocolPlugin } from '#model/plugin.ts';
-import { formSettings, presetIn, withPreset } from '#model/presets.ts';
+import { formSettings, presetIn } from '#model/presets.ts';
 import type { Plain, RuleId, Setting } from '#model/protocol.ts';
 import { valueText } from '#ui/shared/format/value-text.ts';
 import { useLabState, useStrings } from '#ui/shared/use-lab.ts';
@@ -32,7 +32,7 @@ export function SettingFields({
   const settings = formSettings(plugin, config);
   if (settings.length === 0) return null;
   const changed = settings.filter(({ setting, value }) => value !== setting.value).length;
-  const field = (setting: Setting, value: Plain, changedTo: (next: Plain) => Config) => (
+  const field = (setting: Setting, value: Plain) => (
     <SettingField
       key={setting.key}
       setting={setting}
@@ -40,17 +40,14 @@ export function SettingFields({
       text={said[setting.key]?.text}
       inWords={(option) => valueText(protocolStrings, option)}
       value={value}
-      change={(next) => change(changedTo(next))}
+      change={(next) => change(withSetting(plugin, config, setting, next))}
     />
   );
   return (
     <>
-      {presets !== undefined &&
-        field(presets.setting, presetIn(presets, config), (next) => withPreset(plugin, config, String(next)))}
+      {presets !== undefined && field(presets.setting, presetIn(presets, config))}
       <Fold title={strings.settings} state={strings.changed(changed)}>
-        <div className={styles.pairs}>
-          {settings.map(({ setting, value }) => field(setting, value, (next) => withSetting(config, setting, next)))}
-        </div>
+        <div className={styles.pairs}>{settings.map(({ setting, value }) => field(setting, value))}</div>
       </Fold>
     </>
   );

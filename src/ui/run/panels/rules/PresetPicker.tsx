@@ -1,13 +1,13 @@
 /** Chooses the product that a protocol imitates. Choosing one runs the scenario again with it. */
 import { SlidersHorizontal } from 'lucide-react';
-import { presetIn, withPreset, type Presets } from '#model/presets.ts';
+import { presetIn, type Presets } from '#model/presets.ts';
 import { drawerStrings } from '#ui/run/panels/strings/drawers.ts';
 import { valueText } from '#ui/shared/format/value-text.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { Select } from '#ui/shared/theme/Select.tsx';
 import { useLab, useLabState, useProtocolStrings, useStrings } from '#ui/shared/use-lab.ts';
 import styles from './PresetPicker.module.css';
-import { rerun } from './rerun.ts';
+import { changeSetting } from './rerun.ts';
 
 interface Props {
   readonly presets: Presets;
@@ -58,7 +58,7 @@ export function PresetCard({ presets }: Props) {
 function PresetSelect({ presets }: Props) {
   const lab = useLab();
   const protocolStrings = useProtocolStrings();
-  const { plugin, config } = useLabState(({ branch }) => ({ plugin: branch.plugin, config: branch.scenario.config }));
+  const config = useLabState(({ branch }) => branch.scenario.config);
   const { key, options } = presets.setting;
   return (
     <label className={styles.select}>
@@ -66,7 +66,7 @@ function PresetSelect({ presets }: Props) {
       <Select
         value={presetIn(presets, config)}
         options={options.map((option) => [option, valueText(protocolStrings, option)])}
-        onChange={(chosen) => void rerun(lab, { config: withPreset(plugin, config, chosen) })}
+        onChange={(chosen) => void changeSetting(lab, presets.setting, chosen)}
       />
     </label>
   );

@@ -1,8 +1,9 @@
 /** The settings of the scenario on screen; changing one runs the scenario again with it. */
-import { useId } from 'react';
+import { useId, useState } from 'react';
+import { joinSentences } from '#base/prose.ts';
 import { formSettings } from '#model/presets.ts';
 import type { Plain, Setting } from '#model/protocol.ts';
-import { settingValue } from '#model/setting-value.ts';
+import { allowsFractions, settingValue } from '#model/setting-value.ts';
 import { useProtocolStrings, useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import { SettingInput } from '#ui/shared/dialog/SettingInput.tsx';
 import { GlossaryText } from '#ui/shared/glossary/GlossaryText.tsx';
@@ -11,7 +12,7 @@ import { useFound } from '#ui/run/panels/use-found.ts';
 import { drawerStrings } from '#ui/run/panels/strings/drawers.ts';
 import { defaultRemark } from './default-remark.ts';
 import { PresetCard } from './PresetPicker.tsx';
-import { rerun, withSetting } from './rerun.ts';
+import { changeSetting } from './rerun.ts';
 import styles from './Rules.module.css';
 import { Toggle } from './Toggle.tsx';
 
@@ -36,12 +37,19 @@ function SettingItem({ setting, value }: { readonly setting: Setting; readonly v
   const lab = useLab();
   const language = useLabState((state) => state.language);
   const protocolStrings = useProtocolStrings();
-  const config = useLabState(({ branch }) => branch.scenario.config);
+  const { rules: strings } = useStrings(drawerStrings);
+  const [refused, setRefused] = useState<string | null>(null);
   const [label, text] = [useId(), useId()];
   const said = protocolStrings.settings[setting.key];
-  const change = (next: Plain) => {
-    if (next !== value) void rerun(lab, { config: withSetting(config, setting, next) });
+  const change = async (entered: Plain): Promise<void> => {
+    const next = parse(setting, entered);
+    setRefused(next === undefined ? String(entered).trim() : null);
+    if (next !== undefined && next !== value) await changeSetting(lab, setting, next);
   };
+  const allowed =
+    setting.kind === 'number'
+      ? strings.allowed(setting.min, setting.max, valueText(protocolStrings, setting.unit), !allowsFractions(setting))
+      : '';
   return (
     <li
       {...useFound('setting', setting.key)}
@@ -57,9 +65,19 @@ function SettingItem({ setting, value }: { readonly setting: Setting; readonly v
           {value !== setting.value && defaultRemark(setting.value, protocolStrings, language)}
         </p>
       </div>
-      <Control setting={setting} value={value} label={label} text={text} change={change} />
+      <Control setting={setting} value={value} label={label} text={text} allowed={allowed} change={change} />
+      {refused !== null && (
+        <p className={styles.refusal} role="alert">
+          {refused === '' ? allowed : joinSentences([strings.notAllowed(refused), allowed])}
+        </p>
+      )}
     </li>
   );
+}
+
+/** Returns undefined for a number that the setting does not allow. `Number` also reads forms such as .5 and 1e3. */
+function parse(setting: Setting, entered: Plain): Plain | undefined {
+  return setting.kind === 'number' ? settingValue(setting, Number(entered) || entered) : entered;
 }
 
 interface ControlProps {
@@ -67,39 +85,33 @@ interface ControlProps {
   readonly value: Plain;
   readonly label: string;
   readonly text: string;
-  readonly change: (value: Plain) => void;
+  /** Says which numbers the setting allows. */
+  readonly allowed: string;
+  readonly change: (entered: Plain) => Promise<void>;
 }
 
-function Control({ setting, value, label, text, change }: ControlProps) {
-  const { rules: strings } = useStrings(drawerStrings);
+function Control({ setting, value, label, text, allowed, change }: ControlProps) {
   const protocolStrings = useProtocolStrings();
   if (setting.kind === 'switch')
-    return <Toggle on={value === true} label={label} text={text} onChange={() => change(value !== true)} />;
+    return <Toggle on={value === true} label={label} text={text} onChange={() => void change(value !== true)} />;
   const inWords = (option: string): string => valueText(protocolStrings, option);
   const shared = {
     setting,
     value,
+    change,
     inWords,
     reports: 'enter',
     'aria-labelledby': label,
     'aria-describedby': text,
   } as const;
-  if (setting.kind !== 'number') return <SettingInput {...shared} change={change} />;
-  const unit = inWords(setting.unit);
-  // `Number` also reads forms such as .5 and 1e3.
-  const parse = (typed: Plain) => settingValue(setting, Number(typed) || typed);
+  if (setting.kind !== 'number') return <SettingInput {...shared} />;
   return (
     <span className={styles.number}>
       <SettingInput
         {...shared}
-        change={(typed) => change(parse(typed) ?? value)}
-        textProps={{
-          valid: (typed) => parse(typed) !== undefined,
-          size: 6,
-          title: strings.outOfRange(setting.min, setting.max, unit),
-        }}
+        textProps={{ valid: (typed) => parse(setting, typed) !== undefined, size: 6, title: allowed }}
       />
-      <span className={styles.unit}>{unit}</span>
+      <span className={styles.unit}>{inWords(setting.unit)}</span>
     </span>
   );
 }

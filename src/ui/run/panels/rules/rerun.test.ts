@@ -28,8 +28,8 @@ test('a rule is switched off, and on again', () => {
 
 test('only settings that differ from the default are kept', () => {
   const setting: Setting = { key: 'batch', kind: 'number', value: 16, min: 1, max: 100, unit: '' };
-  expect(withSetting({ preVote: false }, setting, 8)).toEqual({ preVote: false, batch: 8 });
-  expect(withSetting({ preVote: false, batch: 8 }, setting, 16)).toEqual({ preVote: false });
+  expect(withSetting(zab, { preVote: false }, setting, 8)).toEqual({ preVote: false, batch: 8 });
+  expect(withSetting(zab, { preVote: false, batch: 8 }, setting, 16)).toEqual({ preVote: false });
 });
 
 test('a setting with which the servers cannot start is explained, and the run is kept', async () => {

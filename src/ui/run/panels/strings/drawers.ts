@@ -141,10 +141,9 @@ const rules = {
   on: 'on',
   off: 'off',
   ofDefault: (value: string) => (value === '' ? 'empty by default' : `default ${value}`),
-  outOfRange: (min: number, max: number, unit: string) => `From ${min} to ${max} ${unit}`,
-  rerun: 'Runs the same scenario again',
-  refused: 'The run could not be replayed to the end',
-  impossible: 'The servers cannot start with this setting, so the run was not changed.',
+  allowed: (min: number, max: number, unit: string, isWhole: boolean) =>
+    `Enter a ${isWhole ? 'whole number' : 'number'} from ${min} to ${`${max} ${unit}`.trim()}.`,
+  notAllowed: (typed: string) => `“${typed}” is not allowed.`,
   options: 'Options',
   measured: 'Measured:',
   documented: 'From documentation:',

@@ -113,8 +113,10 @@ export const table = translate<typeof comparisonStrings>('comparison', {
   problems: {
     onlyIn: (choice, run) => zh`“${choice}”只在 ${run} 中执行了。`,
     notIn: (run, why) => (why === null ? zh`${run} 中没有对应的消息、节点或命令。` : zh`在 ${run} 中：${why}`),
-    notAll: '你的部分操作无法重现。',
+    notAll: '部分操作无法重现。',
     leftOut: (run, lines) => zh`以下操作在 ${run ?? '新的运行'} 中无法执行，已跳过：${quoteLines(lines)}。`,
+    cutShort: '无法完整重放本次运行',
+    impossible: '节点无法以此设置启动，因此本次运行保持不变。',
     noDisks: '磁盘的初始内容只适用于特定协议，所以 B 以空磁盘启动。',
     cannotStart: (why) => `B 无法以这些节点和设置启动：${why}`,
     secondRun: { link: '无法正常打开此链接中的运行 B。', file: '无法正常打开此文件中的运行 B。' },

@@ -128,10 +128,9 @@ const rules = {
   on: '开启',
   off: '关闭',
   ofDefault: (value) => (value === '' ? '默认为空' : zh`默认 ${value}`),
-  outOfRange: (min, max, unit) => zh`范围是 ${min} 到 ${max} ${unit}`,
-  rerun: '重新运行同一场景',
-  refused: '无法完整重放本次运行',
-  impossible: '节点无法以此设置启动，因此本次运行保持不变。',
+  allowed: (min, max, unit, isWhole) =>
+    zh`请输入 ${min} 到 ${`${max} ${unit}`.trim()} 之间的${isWhole ? '整数' : '数'}。`,
+  notAllowed: (typed) => `不能使用“${typed}”。`,
   options: '选项',
   measured: '实测：',
   documented: '依据文档：',

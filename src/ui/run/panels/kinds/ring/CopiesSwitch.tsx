@@ -15,8 +15,7 @@ import { ringStrings } from './strings/en.ts';
 const EVENTS_AHEAD = 600;
 
 /** The conclusion is round `Infinity`, because the new run may have more rounds before it. */
-async function rerunToRound(lab: Lab, config: CopiesOption['config'], number: number): Promise<void> {
-  await rerun(lab, { config: { ...lab.store.getState().branch.scenario.config, ...config } }, true);
+async function showRoundNumber(lab: Lab, number: number): Promise<void> {
   const { branch, language } = lab.store.getState();
   const round = (await readingOf(branch, language)).slice(branch, 0, number, EVENTS_AHEAD).at(-1);
   if (round !== undefined) await controllerOf(lab).showRound(round.to);
@@ -32,6 +31,12 @@ export function CopiesSwitch({ options }: { readonly options: readonly CopiesOpt
   // The captions of a guide or a lesson hold only for its own settings.
   if (useControl(({ activity: { kind }, isFreePlay }) => (kind === 'guide' ? !isFreePlay : kind !== 'free')))
     return null;
+  const choose = (chosen: CopiesOption['config']) =>
+    rerun(
+      lab,
+      ({ config }) => ({ config: { ...config, ...chosen } }),
+      () => showRoundNumber(lab, round),
+    );
   return (
     <div className={styles.switch} role="group" aria-label={strings.copies}>
       <span aria-hidden>{strings.copies}</span>
@@ -42,7 +47,7 @@ export function CopiesSwitch({ options }: { readonly options: readonly CopiesOpt
           className={controls.plain}
           aria-pressed={isChosen}
           title={isChosen ? undefined : text}
-          onClick={() => void (isChosen || rerunToRound(lab, config, round))}
+          onClick={() => void (isChosen || choose(config))}
         >
           {count}
         </button>
