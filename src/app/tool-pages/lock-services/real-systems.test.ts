@@ -1,6 +1,6 @@
 /**
- * Schedules whose outcomes are known from the real systems: Consul 1.7, etcd 3.4 and Redis 8. Each is assembled as the
- * command line would, so these tests also pin the default settings.
+ * Schedules that follow the documented behaviour of Consul 1.7, etcd 3.4 and Redis 8. Each is assembled as the command
+ * line would, so these tests also pin the default settings. `measured.test.ts` has the runs on real servers.
  * @module-tag slow
  */
 import { assemble, type ScenarioParts } from '#app/share/scenario.ts';
@@ -66,7 +66,7 @@ describe('Consul', () => {
       const { at, violated } = await played('consul-lock', `${plan}; 3000ms request c2 lock x`, {}, 3_500);
       expect(at('c1', 'lost-lock')).toBeLessThan(1_600);
       expect(at('c2', 'stops-waiting')).toBeLessThan(1_600);
-      // The holder has unlocked, so there is no lock-delay.
+      // The lab's holder repeats its release, so there is no lock-delay. In Consul 1.7.3 the key stays held.
       expect([violated, at('c2', 'has-lock')]).toEqual([[], expect.any(Number)]);
     },
   );
@@ -88,7 +88,7 @@ describe('Consul', () => {
 describe('etcd', () => {
   const AT_TWO_SERVERS = '500ms request c1>n1 lock x; 700ms request c2>n3 lock x';
 
-  test('a holder whose server hangs loses its lock, unless it uses transport keep-alives', async () => {
+  test('a holder whose server hangs loses its lock, unless transport keep-alives notice in time', async () => {
     const plan = `${AT_TWO_SERVERS}; 1500ms pause n1`;
     const { at, violated } = await played('etcd-lock', plan, {}, 4_000);
     expect([at('c1', 'lost-lock'), at('c2', 'has-lock'), violated]).toEqual([

@@ -48,7 +48,7 @@ const en = {
       c2Waits: 'c1 holds the lock and c2 waits. Each has a blocking read open at the leader.',
       leaderCrashes: 'The leader crashes, which breaks both connections.',
       c1GivesUp: 'c1’s read fails, and its library reports the lock as lost.',
-      keyReleased: 'The new leader still has the session and the key. c1 has stopped, so it unlocks.',
+      keyReleased: 'The new leader still has the key. The lab’s c1 has kept retrying its release, which now succeeds.',
     },
     tasks: {
       retries: {
@@ -57,7 +57,10 @@ const en = {
         stops: { c1Retries: 'c1 repeats its read and keeps the lock.' },
       },
     },
-    saw: ['The servers keep the lock through a leader crash, but by default the Go client gives it up.'],
+    saw: [
+      'The servers keep the lock through a leader crash, but by default the Go client gives it up.',
+      'In Consul 1.7.3 its only release fails, so the next client waits for the session and the lock-delay.',
+    ],
     next: { etcdLeaderCrashes: 'The same crash in etcd' },
   },
   'no-lock-delay': {

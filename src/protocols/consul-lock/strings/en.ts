@@ -46,8 +46,11 @@ const english: ConsulStrings = {
     'fairness: all waiting clients wake, and any of them may win',
   ],
   differences: [
+    'After a leader crash, a holder in Consul 1.7.3 sends only one release, which fails. The key then stays held for twice the TTL plus the lock-delay. Here the holder repeats its release, so the lock is free after the election.',
+    'After one TTL of failed renewals, the client of Consul 1.7.3 never renews again, and loses its lock even if the servers come back. Here it keeps trying.',
+    'A leader crash makes blocking reads fail, as in Consul 1.7.3. Its later source retries such reads (pull request 10299), which was not measured.',
     'Consul confirms the leader when a consistent read arrives and when it wakes. Here the leader is confirmed before each response.',
-    'A Consul holder waits before it retries a failed read, and a request fails if no leader is elected in time. Here it retries at once, and a request waits for a leader indefinitely.',
+    'In Consul 1.7.3, a holder waits before it retries a failed read, and a request fails if no leader is elected in time. Here it retries at once, and a request waits for a leader indefinitely.',
     'A Consul client talks to its local agent, which chooses a server. Here the client and its agent are one node, which moves to the next server after `retryAfter` without a response.',
     'The command `consul lock` deletes the key when it exits, so the lock index starts again at 1 and is useless as a fencing token. Here a release keeps the key, as the Go library’s `Unlock` does. With `behavior=delete`, the token is the modify index.',
     'Consul’s agents probe each other. Here the leader probes them (`nodeCheck`).',

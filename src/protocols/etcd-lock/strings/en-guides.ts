@@ -109,7 +109,7 @@ const en = {
     },
     saw: [
       'A crash breaks the connection, but a hang does not.',
-      'Set DialKeepAliveTime well below the TTL of the lease.',
+      'Use a TTL well above DialKeepAliveTime, which gRPC raises to at least 10 s.',
     ],
     next: { oldLeaderRevokes: 'An old leader revokes live leases' },
   },

@@ -37,7 +37,7 @@ const english: EtcdStrings = {
   ],
   fails: [
     'a holder that is paused beyond its lease: only the resource can refuse its write',
-    'a server that hangs, even a follower: its clients stay with it and lose their leases, unless transport keep-alives are on',
+    'a server that hangs, even a follower: its clients stay with it and lose their leases, unless transport keep-alives notice in time',
     'a waiter whose server has no leader: it may own the lock without being told, unless its watch requires a leader',
     'lost or late keep-alives: a client checks its lease only periodically, so it may notice the loss after the next client has the lock',
     'an application that does not watch its session: the mutex does not interrupt it',
@@ -47,6 +47,10 @@ const english: EtcdStrings = {
     'clients that use different kinds of tokens: the resource may refuse the holder',
   ],
   differences: [
+    'The Go client 3.5.16 sends ordinary calls to all endpoints in turn, so one hanging follower stalls every client. Here a client sends them to one server.',
+    'In etcd 3.5.16, a follower waits 7 s for a hanging leader to answer a keep-alive, which can end a lease of 10 s. Here the client retries after `retryAfter`, and keeps the lease.',
+    'gRPC sends transport keep-alives at most every 10 s, so they do not save a lease of 10 s in etcd 3.5.16. Here `dialKeepAlive` reacts after `retryAfter`.',
+    'In etcd 3.5.16, a lock request just after the leader has crashed fails with a timeout. Here the client retries it, even with `requireLeader`, which affects only watches.',
     'An etcd follower acknowledges a write when it has applied the entry. Here it relays the leader’s response.',
     'etcd confirms the leader by heartbeats for a read. Here a read is a log entry.',
     'etcd’s checkpoints follow a schedule that keep-alives do not move. Here the interval restarts at each renewal, and a keep-alive waits for an entry that clears the checkpoint.',
@@ -149,7 +153,7 @@ const english: EtcdStrings = {
     confirmRevocations: `Confirm before revoking
       On: the leader proposes to revoke an expired lease only after a majority has acknowledged a new round of heartbeats. Off: it relies on its own Raft role.`,
     dialKeepAlive: `Transport keep-alives
-      Off, the default of etcd’s Go client: a client changes servers only when its connection breaks or the server reports an error. On, as with DialKeepAliveTime: it also leaves a server that has not responded within the client’s retry time.`,
+      Off, the default of etcd’s Go client: keep-alives and watches stay at a silent server while the connection is open. On, as with DialKeepAliveTime: they leave a server that has not responded within the client’s retry time. The real client needs at least 10 s for that.`,
     expiryCheckEvery: `Client checks its lease every
       A client notices that its lease has expired only at the next of these checks. etcd’s client checks once per second. With 0 it notices immediately, which etcd’s client does not offer.`,
     requireLeader: `Watches require a leader

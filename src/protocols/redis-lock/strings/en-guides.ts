@@ -69,7 +69,7 @@ const en = {
       },
     },
     saw: [
-      'With the default configuration a restart loses every lock.',
+      'With the default configuration a crash loses every lock.',
       'A replica does not help unless it is promoted first.',
     ],
     next: { powerFailure: 'The master loses power' },

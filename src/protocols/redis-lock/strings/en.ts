@@ -57,16 +57,21 @@ const english: RedisLockStrings = {
     'The lock is a key with a TTL on one Redis master, acquired in one round trip. Replication is asynchronous, so a failover can give the lock to a second client.',
   survives: [
     'a holder that crashes: its key expires after the TTL',
-    'a restart of the master, but only with an append-only file, which is off by default',
+    'a crash of the master, but only with an append-only file, which is off by default',
     'a failover, if the replica has received every change',
   ],
   fails: [
     'a holder that is paused beyond the TTL: only the resource can refuse its write, and there is no fencing token',
-    'a restart of the master with the default configuration: it loses every key, and two clients can hold the lock',
+    'a crash of the master with the default configuration: it loses every key, and two clients can hold the lock',
     'a power failure of the master, unless every change is synced to disk',
     'a failover to a lagging replica, even if clients WAIT for some of the replicas',
     'a wall clock jump on the master: keys expire early or late',
     'fairness: waiting clients poll, and any of them may win',
+  ],
+  differences: [
+    'Redis 8.8.0 saves a snapshot during a clean shutdown, so a lock survives an ordinary restart. Here a server can only crash.',
+    'A restarted master of Redis 8.8.0 waits 5 s before it empties its replica, so an earlier promotion keeps the lock. Here it does not wait.',
+    'redis-py 4.3.4 does not unlock after a SET that timed out, so that key can block the lock for a TTL. Here the client unlocks.',
   ],
   rules: titledTexts({
     'set-if-absent': `Set the key only if it is absent
@@ -92,7 +97,7 @@ const english: RedisLockStrings = {
       'wait-is-not-enough': `WAIT does not make a failover safe
         c1 waits until one of two replicas has its key. The other replica is promoted, and gives the lock to c2 as well.`,
       'restart-without-persistence': `The master restarts without persistence
-        By default Redis has no append-only file. The master restarts empty, empties its replica, and gives the lock to c2 as well.`,
+        By default Redis has no append-only file. After a crash the master restarts empty, empties its replica, and gives the lock to c2 as well.`,
       'power-failure': `The master loses power
         Here the append-only file is on and is synced to disk once per second. c1’s key has not been synced yet, so c2 gets the lock as well.`,
       'clock-jump': `The master’s clock jumps

@@ -36,7 +36,7 @@ const notes = noteTexts<RestartNotes>({
 const properties = propertyTexts<PropertyParams>(
   {
     MajorityAlive: `A majority keeps the key
-      While a grant is valid, a majority of the masters have its key, are down or are silent. This is not guaranteed with clock drift or after an operator has deleted a key. With the default settings, it is not guaranteed after a restart or a clock jump either.`,
+      While a grant is valid, a majority of the masters have its key, are down or are silent. This is not guaranteed with clock drift or after an operator has deleted a key. With the default settings, it is not guaranteed after a crash or a clock jump either.`,
     NoKeyLeft: `A failed attempt leaves no key
       Once the unlock for a failed attempt has had time to arrive, no key from that attempt blocks a client. This is not guaranteed after lost or delayed messages, or after a master pauses or crashes.`,
   },
@@ -57,16 +57,19 @@ const english: RedlockStrings = {
     'the loss of a minority of the masters: 2 of 5',
     'a holder that crashes: its keys expire after the TTL',
     'slow messages whose replies arrive within the reply timeout, and a pause before the client’s second clock check',
-    'a restart of a master, but only if it syncs every write or stays out of service for one TTL; neither is the default',
+    'a crash and restart of a master, but only if it syncs every write or stays out of service for one TTL; neither is the default',
   ],
   fails: [
     'a holder that is paused beyond the TTL: only the resource can refuse its write, and there is no fencing token',
-    'a restart of a master with the default configuration: it loses its keys, and two clients can hold the lock',
+    'a crash of a master with the default configuration: it loses its keys, and two clients can hold the lock',
     'a wall clock jump on a master: two clients can hold the lock, and Redis does not offer monotonic expiry',
     'a clock that runs too fast on a master, or is set back on a client that is acquiring the lock: two clients can hold the lock',
     'the loss of a majority of the masters: no client can acquire or extend a lock',
     'fairness: waiting clients poll, and any of them may win',
     'trying the masters one by one with a short TTL: each silent master costs a reply timeout, so a holder may not extend its lock in time',
+  ],
+  differences: [
+    'The library redlock 5.0.0-beta.2 for Node retries a refused extension until its validity ends, so two holders overlap for longer. Here the holder stops when a majority refuses.',
   ],
   rules: titledTexts({
     majority: `Set the key on a majority
@@ -100,7 +103,7 @@ const english: RedlockStrings = {
       'equal-retry-delays': `Repeated split votes
         Three clients fail at the same time, retry after the same delay, and split the masters in the same way again.`,
       'default-restart': `A master restarts with the default configuration
-        By default Redis has no append-only file. n3 restarts without c1’s key, and becomes part of both c1’s and c2’s majorities.`,
+        By default Redis has no append-only file. n3 crashes, restarts without c1’s key, and becomes part of both c1’s and c2’s majorities.`,
       'restart-without-fsync': `A master loses power and forgets the key
         n3 syncs its append-only file once per second, loses power, and serves clients again at once. It becomes part of both c1’s and c2’s majorities.`,
       'extended-on-a-minority': `Extended on a minority

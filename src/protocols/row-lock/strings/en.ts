@@ -67,6 +67,10 @@ const english: RowStrings = {
     'fairness: waiting clients poll, and any of them may win',
     'a jump of the database’s clock, if leases expire by that clock: they end early or late',
   ],
+  differences: [
+    'With PostgreSQL 15.18 and psycopg2 2.9, the holder of an advisory lock learns of a restart only at its next statement. Here it notices at once.',
+    'PostgreSQL can lose the asynchronous commits of up to three times `wal_writer_delay`, which is 600 ms by default. Here the limit is 200 ms.',
+  ],
   rules: titledTexts({
     'conditional-take': `Take the row in one statement
       One conditional update checks that the row is free and takes it. Without this rule, a client reads the row first and updates it in a second statement.`,

@@ -42,6 +42,8 @@ const english: ZookeeperStrings = {
     'links so slow that opening a session outlasts both two ticks and the session timeout divided by the number of servers: the client never connects',
   ],
   differences: [
+    'With ZooKeeper 3.9.3, a waiter that uses Curator 5.7.1 runs out of its three retries during an outage of 20 s, and fails. Here it waits until `giveUpAfter`.',
+    'After such an outage, kazoo 2.8.0 may reconnect too late to keep its session. Here a client keeps trying every `reconnectAfter`.',
     'A sync() always waits for all outstanding proposals. In ZooKeeper, a client of the leader waits only for its own.',
     'The tree holds only what the recipes need, and nodes have no ACLs.',
     'A watch is left only where a recipe waits for it: on a lock node that exists, and on a leader node that does not. ZooKeeper’s `exists` leaves one in either case.',

@@ -34,7 +34,7 @@ const LET_IN = expected(
 );
 
 const RACE = 'not guaranteed: clients race';
-const GIVES_UP = 'safe, but the Go client gives up the lock';
+const GIVES_UP = 'the holder gives up; in Consul 1.7.3 the key stays held until its session expires';
 const STALE = 'stale write';
 
 const experiments: {
@@ -87,7 +87,7 @@ const experiments: {
     expected: expected(
       'kept, with a full timeout',
       'kept, with a full TTL',
-      'the session is kept, but the Go client gives up the lock',
+      GIVES_UP,
       'kept within lease + grace period',
       'two holders',
       'kept by the other four',

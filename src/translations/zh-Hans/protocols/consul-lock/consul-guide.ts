@@ -41,7 +41,7 @@ export const table = translate<typeof consulGuideStrings>('consulGuide', {
       c2Waits: 'c1 持有锁，c2 在等待。它们各有一个阻塞查询挂在 Leader 上。',
       leaderCrashes: 'Leader 崩溃，两个连接都断开了。',
       c1GivesUp: 'c1 的读取失败，客户端库报告锁已丢失。',
-      keyReleased: '会话和键在新 Leader 上都还在。但 c1 已经停止工作，所以解了锁。',
+      keyReleased: '键在新 Leader 上还在。这里的 c1 一直在重发释放请求，现在终于成功了。',
     },
     tasks: {
       retries: {
@@ -50,7 +50,10 @@ export const table = translate<typeof consulGuideStrings>('consulGuide', {
         stops: { c1Retries: 'c1 重新读取，保住了锁。' },
       },
     },
-    saw: ['Leader 崩溃后，锁服务仍保留着锁，但 Go 客户端默认会放弃它。'],
+    saw: [
+      'Leader 崩溃后，锁服务仍保留着锁，但 Go 客户端默认会放弃它。',
+      '在 Consul 1.7.3 中，它唯一的一次释放请求会失败，所以下一个客户端要等会话过期和 lock-delay 结束。',
+    ],
     next: { etcdLeaderCrashes: 'etcd 遇到同样的崩溃' },
   },
   'no-lock-delay': {

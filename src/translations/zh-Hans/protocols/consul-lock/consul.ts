@@ -29,8 +29,11 @@ export const table = translate<typeof consulStrings>('consul', {
     '公平性：等待中的客户端全部被唤醒，谁都可能抢到锁',
   ],
   differences: [
+    'Leader 崩溃后，Consul 1.7.3 的持有者只发送一次释放请求，而这次请求会失败。于是键要再被占用两倍的 TTL 加上 lock-delay。这里持有者会重发释放请求，所以选举一结束锁就空闲了。',
+    '连续一个 TTL 续期失败后，Consul 1.7.3 的客户端就不再续期，即使节点恢复了，它也会失去锁。这里客户端会一直尝试。',
+    'Leader 崩溃会让阻塞查询失败，这与 Consul 1.7.3 一致。后来的源码会重试这类查询（pull request 10299），但未经实测。',
     'Consul 在收到一致性读请求时，以及唤醒该请求时，都会确认 Leader 身份。这里是在每次响应之前确认。',
-    '在 Consul 中，读取失败后持有者会等一会儿再重试；如果没能及时选出 Leader，请求就会失败。这里持有者立即重试，请求也会无限期地等待 Leader。',
+    '在 Consul 1.7.3 中，读取失败后持有者会等一会儿再重试；如果没能及时选出 Leader，请求就会失败。这里持有者立即重试，请求也会无限期地等待 Leader。',
     'Consul 客户端与本地的 agent 通信，由 agent 选择节点。这里客户端和它的 agent 是同一个节点，超过 `retryAfter` 没有响应就改连下一个节点。',
     '`consul lock` 命令退出时会删除键，锁索引又从 1 开始，因此不能用作 fencing token。这里释放锁时会保留键，与 Go 客户端库的 `Unlock` 一样。设置 `behavior=delete` 时，token 是修改索引。',
     'Consul 的各个 agent 互相探测。这里由 Leader 探测它们（`nodeCheck`）。',

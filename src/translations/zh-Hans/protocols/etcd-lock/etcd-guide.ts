@@ -89,7 +89,10 @@ export const table = translate<typeof etcdGuideStrings>('etcdGuide', {
         stops: { hangsAgain: '和刚才一样，n2 卡住了。', c1MovesOn: 'c1 不再等 n2，改为通过 n3 续期。' },
       },
     },
-    saw: ['节点崩溃时连接会断开，卡住时却不会。', 'DialKeepAliveTime 应当设得远小于租约的 TTL。'],
+    saw: [
+      '节点崩溃时连接会断开，卡住时却不会。',
+      '租约的 TTL 应当远大于 DialKeepAliveTime，而 gRPC 会把后者提高到至少 10 s。',
+    ],
     next: TO_OLD_LEADER,
   },
   'stuck-watch': {

@@ -20,7 +20,7 @@ export const table = translate<typeof etcdStrings>('etcd', {
   ],
   fails: [
     '持有者暂停的时间超过租期：只有资源能拒绝它的写入',
-    '节点卡住，哪怕只是 Follower：除非开启传输层保活，否则连着它的客户端不会换节点，最终失去租约',
+    '节点卡住，哪怕只是 Follower：除非传输层保活及时发现，否则连着它的客户端不会换节点，最终失去租约',
     '等待者连接的节点没有 Leader：除非监听要求有 Leader，否则锁归它之后，它也可能收不到通知',
     '续期请求丢失或迟到：客户端只是定期检查租约，可能等下一个客户端拿到锁之后才发现锁已丢失',
     '应用程序不监听自己的会话：锁丢失时，互斥锁不会中断应用程序',
@@ -30,6 +30,10 @@ export const table = translate<typeof etcdStrings>('etcd', {
     '各客户端使用不同种类的 token：资源可能拒绝真正的持有者',
   ],
   differences: [
+    'Go 客户端 3.5.16 把普通请求轮流发往所有端点，所以一个 Follower 卡住就会拖住所有客户端。这里客户端只把请求发给一个节点。',
+    '在 etcd 3.5.16 中，Leader 卡住时，Follower 会为转发的续期请求等待 7 s，这可能让 10 s 的租约过期。这里客户端在 `retryAfter` 之后重试，能保住租约。',
+    'gRPC 的传输层保活间隔至少是 10 s，所以在 etcd 3.5.16 中保不住 10 s 的租约。这里 `dialKeepAlive` 在 `retryAfter` 之后就起作用。',
+    '在 etcd 3.5.16 中，Leader 刚崩溃时发出的加锁请求会因超时而失败。这里客户端会重试，即使开启了 `requireLeader` 也一样，因为它只影响监听。',
     'etcd 的 Follower 自己应用了条目之后就确认写入。这里 Follower 转交的是 Leader 的响应。',
     'etcd 处理读请求时用心跳确认 Leader 身份。这里读请求也是一条日志条目。',
     'etcd 按固定的时间表记录检查点，不受续期请求影响。这里每次续期后都重新计算间隔，而且续期请求要先等一条日志条目把检查点清除。',
@@ -132,7 +136,7 @@ export const table = translate<typeof etcdStrings>('etcd', {
     confirmRevocations: `撤销前先确认
       开启：多数派确认了新一轮心跳之后，Leader 才提议撤销过期的租约。关闭：它只看自己的 Raft 角色。`,
     dialKeepAlive: `传输层保活
-      关闭（etcd Go 客户端的默认值）：只有连接断开或节点报错，客户端才换节点。开启（相当于设置了 DialKeepAliveTime）：节点在客户端重试间隔内没有响应，客户端也会换节点。`,
+      关闭（etcd Go 客户端的默认值）：只要连接没有断开，续期请求和监听就一直留在没有响应的节点上。开启（相当于设置了 DialKeepAliveTime）：节点在客户端重试间隔内没有响应，它们就换到别的节点。真实的客户端至少需要 10 s 才能发现。`,
     expiryCheckEvery: `客户端检查租约的间隔
       客户端要等到下一次检查，才会发现租约已经过期。etcd 客户端每秒检查一次。设为 0 时客户端会立即发现，但 etcd 客户端不支持这样做。`,
     requireLeader: `监听要求有 Leader

@@ -64,7 +64,7 @@ export const table = translate<typeof redisLockGuideStrings>('redisLockGuide', {
         stops: { keyExists: '主节点重新加载了这个键，于是拒绝了 c2。' },
       },
     },
-    saw: ['在默认配置下，重启会丢失所有的锁。', '有从节点也没用，除非先把它提升为主节点。'],
+    saw: ['在默认配置下，崩溃会丢失所有的锁。', '有从节点也没用，除非先把它提升为主节点。'],
     next: { powerFailure: '主节点断电' },
   },
   'clock-jump': {

@@ -51,6 +51,10 @@ export const table = translate<typeof rowStrings>('row', {
     '公平性：等待的客户端各自轮询，谁都可能抢到锁',
     '租约按数据库的时钟过期时，该时钟发生跳变：租约会提前或推迟结束',
   ],
+  differences: [
+    '使用 PostgreSQL 15.18 和 psycopg2 2.9 时，咨询锁的持有者要到执行下一条语句才会发现数据库重启过。这里它会立即发现。',
+    'PostgreSQL 丢失异步提交的时间范围最长是 `wal_writer_delay` 的三倍，默认为 600 ms。这里最长是 200 ms。',
+  ],
   rules: titledTexts({
     'conditional-take': `用一条语句完成加锁
       一次条件更新既检查该行是否空闲，又将其占用。关闭此规则后，客户端先读取该行，再用第二条语句更新。`,

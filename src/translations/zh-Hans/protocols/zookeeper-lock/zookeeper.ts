@@ -24,6 +24,8 @@ export const table = translate<typeof zookeeperStrings>('zookeeper', {
     '链路太慢，建立会话的耗时既超过两个 tick，又超过会话超时除以节点数：客户端始终连不上',
   ],
   differences: [
+    '在 ZooKeeper 3.9.3 上，服务中断 20 s 时，使用 Curator 5.7.1 的等待者会用完三次重试而失败。这里它会一直等到 `giveUpAfter`。',
+    '经历这样的中断后，kazoo 2.8.0 可能重连得太晚，保不住会话。这里客户端每隔 `reconnectAfter` 就重试一次。',
     'sync() 总是等待所有未提交的提案。在 ZooKeeper 中，直连 Leader 的客户端只等待自己的提案。',
     'znode 树中只保存锁、选举等典型用法（recipe）所需的内容，znode 没有 ACL。',
     '这里只在典型用法（recipe）需要等待的地方留下监听：已存在的锁节点，以及尚不存在的 Leader znode。ZooKeeper 的 `exists` 则无论 znode 是否存在都会留下监听。',

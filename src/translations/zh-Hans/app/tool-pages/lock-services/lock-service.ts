@@ -31,7 +31,7 @@ const LET_IN = {
 };
 
 const RACE = '不保证：客户端相互争抢';
-const GIVES_UP = '安全，但 Go 客户端会放弃锁';
+const GIVES_UP = '持有者放弃锁；在 Consul 1.7.3 中，键要到会话过期才释放';
 const STALE = '过期写入';
 const BY_TOKEN = '被 token 校验拒绝';
 const BY_OWNER = '被所有者校验拒绝';
@@ -96,7 +96,7 @@ export const table = translate<typeof lockServiceStrings>('lockService', {
       expected: expected(
         '锁仍在，超时重新计时',
         '锁仍在，TTL 重新计时',
-        '会话仍在，但 Go 客户端会放弃锁',
+        GIVES_UP,
         '在租期 + 宽限期内，锁仍在',
         '两个持有者',
         '靠其余 4 个节点保住锁',

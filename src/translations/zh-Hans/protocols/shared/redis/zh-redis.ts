@@ -82,7 +82,7 @@ const settings = titledTexts({
   drift: `时钟漂移余量
     客户端从 TTL 中按这个比例扣除一段时间，再多扣 2 ms，这部分时间不计入锁的有效期。客户端库通常取 1%；这里检查性质时，允许两个时钟各有 1% 的误差。`,
   persistence: `持久化
-    none（Redis 的默认配置）：不开启 AOF，而快照间隔太长，来不及保存锁，所以重启会丢失所有键。everysec：开启 AOF，每秒刷盘一次，所以只有断电才会丢失键。always：每次修改都先刷盘再回复。`,
+    none（Redis 的默认配置）：不开启 AOF，而快照间隔太长，来不及保存锁，所以崩溃会丢失所有键。everysec：开启 AOF，每秒刷盘一次，所以只有断电才会丢失键。always：每次修改都先刷盘再回复。`,
 });
 
 const timers = {
