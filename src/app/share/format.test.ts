@@ -1,11 +1,12 @@
 /** A fix is a rule or setting added in a later format. New runs have it, and saved runs replay without it. */
 import { describe, expect, test } from 'vitest';
 import type { ProtocolPlugin } from '#model/plugin.ts';
+import { traceUntil } from '#model/trace.ts';
 import { gossipPlugin, gossipSource } from '#testing/gossip-plugin.ts';
 import { runManually, shared } from '#testing/shared-gossip.ts';
 import { decodeLink, encodeLink } from './codec.ts';
 import { readFile, writeFile } from './file.ts';
-import { asOfFormatOf } from './format.ts';
+import { asOfFormatOf, formatOfSettings, withRulesOff } from './format.ts';
 import { assemble } from './scenario.ts';
 
 const corrected: ProtocolPlugin = {
@@ -50,6 +51,17 @@ test.each([
   expect(fragment).toMatch(new RegExp(`^s=${format}\\.`));
   expect((await decodeLink(sources, fragment)).shared!.trace).toEqual(saved.trace);
   expect((await readFile(sources, writeFile(corrected, saved))).shared!.trace).toEqual(saved.trace);
+});
+
+test('a fix that the user switched off keeps its format in a copy, a link and a file', async () => {
+  const old = assemble(corrected, {}, 1).scenario;
+  const chosen = withRulesOff(corrected, withRulesOff(corrected, old, []), old.off);
+  expect([old, chosen, structuredClone(chosen)].map((one) => formatOfSettings(corrected, one))).toEqual([1, 2, 2]);
+  const saved = { trace: traceUntil(chosen, [], 0), position: 0, checksum: null };
+  const { fragment } = await encodeLink(corrected, saved);
+  for (const opened of [await decodeLink(sources, fragment), await readFile(sources, writeFile(corrected, saved))])
+    expect((await encodeLink(corrected, opened.shared!)).fragment).toBe(fragment);
+  expect(assemble(corrected, { off: ['correction'] }).scenario).not.toHaveProperty('chosenRules');
 });
 
 test('the note on a link never suggests editing a file, even if the run has no events', async () => {

@@ -11,7 +11,6 @@ import { startExperiment } from '#app/play/stepping/experiments.ts';
 import { loseLastMessages } from '#app/play/stepping/lose-messages.ts';
 import { isWorthKeeping } from '#app/play/stepping/mode.ts';
 import { offersTraffic, toggleTraffic } from '#app/play/stepping/traffic-toggle.ts';
-import { withRulesOff } from '#app/share/format.ts';
 import { openSubject } from '#app/site/address/open-subject.ts';
 import { startAgain } from '#app/site/address/start-again.ts';
 import { coreSubjectStrings } from '#app/site/subjects/strings/core.ts';
@@ -132,7 +131,7 @@ export const ACTIONS = {
   },
   async rule(walker, _, option) {
     const { plugin, scenario, script } = walker.state.branch;
-    const off = scenario.off.length > 0 ? [] : withRulesOff([], [pick(plugin.rules, option)!.id]);
+    const off = scenario.off.length > 0 ? [] : [pick(plugin.rules, option)!.id];
     await changeRun(walker.lab, { off });
     const { branch, problem } = walker.state;
     walker.check(

@@ -2,7 +2,6 @@
 import type { Lab } from '#app/lab.ts';
 import type { Change } from '#app/play/compare/change-run.ts';
 import { controllerOf } from '#app/play/stepping/controller.ts';
-import { withRulesOff } from '#app/share/format.ts';
 import type { Action } from '#model/guide.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { withPreset } from '#model/presets.ts';
@@ -12,7 +11,7 @@ import type { Scenario } from '#model/trace.ts';
 type Config = Scenario['config'];
 
 export function withRuleToggled({ off }: Scenario, rule: RuleId): Pick<Scenario, 'off'> {
-  return { off: off.includes(rule) ? withRulesOff(off, [], rule) : withRulesOff(off, [rule]) };
+  return { off: off.includes(rule) ? off.filter((id) => id !== rule) : [...off, rule] };
 }
 
 /** Keeps only the settings that differ from their defaults. The setting may be the one that chooses the product. */
