@@ -1,11 +1,13 @@
 /**
- * `npm run rules` writes the table of the Rules page: the shortest known violation for every rule that can be switched off.
+ * `npm run rules` writes the table of the Rules page: a stored run for every rule that can be switched off.
  * It searches and fuzzes with each rule off, varies the scenarios that switch the rule off, shrinks what it finds, and
- * keeps the shortest run, which may be the one already in the table.
+ * keeps the shortest run, which may be the one already in the table. A run that students watch also keeps an ordinary
+ * cluster (`ordinary-cluster.ts`), and the command names each rule for which it finds no such run.
  *
  * - `npm run rules -- raft paxos/back-off` handles only these protocols and rules.
  * - `npm run rules -- 'zab/truncate=#s=…'` does not search. It uses the run of this link if no other run is known.
- * - `npm run rules -- recheck raft`, after a protocol gains a rule, searches only where the stored run no longer fails.
+ * - `npm run rules -- recheck raft`, after a protocol gains a rule, searches only where the stored run no longer fails
+ *   or is not fit to be watched.
  */
 import { writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';

@@ -1,16 +1,18 @@
 /** A worker thread of `npm run rules`. For each rule, it finds violations and shrinks them. */
+import { scenariosOfRule } from '#app/tool-pages/rule-lab/rule-scenario.ts';
 import type { KnownViolation } from '#app/tool-pages/rule-lab/violation.ts';
 import { decodeLink, encodeLink } from '#app/share/codec.ts';
 import { searchViolation } from '#checks/explore/plugin/find.ts';
-import { Fuzzer, isDueToRules } from '#checks/fuzz/fuzzer.ts';
+import { Fuzzer, isDueToRules, type FoundViolation } from '#checks/fuzz/fuzzer.ts';
 import { Run } from '#checks/fuzz/run.ts';
 import { Shrink } from '#checks/fuzz/shrink.ts';
 import { scriptScheduler, clockScheduler } from '#kernel/schedule.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Rule } from '#model/property.ts';
 import type { RuleId } from '#model/protocol.ts';
-import { choicesOf, traceUntil, type Trace } from '#model/trace.ts';
+import { choicesOf, traceUntil, type Scenario, type Trace } from '#model/trace.ts';
 import { plugins } from '#protocols/index.ts';
+import { isOrdinaryCluster, needsOrdinaryCluster } from './ordinary-cluster.ts';
 
 /** The time limit per rule, and the number of violations to shrink. The first one found is rarely the shortest. */
 const [SECONDS, ENOUGH] = [60, 4];
@@ -27,13 +29,17 @@ export interface RuleTask {
   readonly before: KnownViolation | null;
   /** The link of a handwritten run, or null to search for one. */
   readonly link: string | null;
-  /** Search only if the known run no longer violates its property. */
+  /** Search only if the known run no longer violates its property, or is not fit to be watched. */
   readonly recheck: boolean;
 }
 
 /** A violation before it has been encoded as a link. */
 type Row = Omit<KnownViolation, 'fragment'> & { readonly trace: Trace };
 type Source = Pick<Row, 'found' | 'seconds' | 'seed'>;
+
+function isFit(plugin: ProtocolPlugin, rule: RuleId, scenario: Scenario): boolean {
+  return !needsOrdinaryCluster(plugin, rule) || isOrdinaryCluster(plugin, scenario);
+}
 
 /** Fuzzes until enough violations are found or time runs out. Violations that could not be shrunk count too. */
 async function hunted(plugin: ProtocolPlugin, { id, guards }: Rule): Promise<readonly Row[]> {
@@ -43,7 +49,7 @@ async function hunted(plugin: ProtocolPlugin, { id, guards }: Rule): Promise<rea
     const begun = performance.now();
     const found = hunt.advance(SLICE);
     spent += (performance.now() - begun) / 1_000;
-    if (found === null) continue;
+    if (found === null || !isFit(plugin, id, found.trace.scenario)) continue;
     const source: Source = {
       found: found.seed % 2 === 0 ? 'fuzz' : 'lesson',
       seconds: Math.round(spent * 10) / 10,
@@ -76,8 +82,7 @@ function searched(plugin: ProtocolPlugin, { id, guards }: Rule): readonly Row[] 
 
 /** Violations from the scenarios that switch off only this rule. */
 function taught(plugin: ProtocolPlugin, { id }: Rule): readonly Row[] {
-  return plugin.scenarios.flatMap(({ scenario, until, violates }) => {
-    if (violates === null || scenario.off.length !== 1 || scenario.off[0] !== id) return [];
+  return scenariosOfRule(plugin, id).flatMap(({ scenario, until, violates }) => {
     const violation = new Run(plugin, { scenario, until }, clockScheduler(scenario), new Set(), {
       properties: [violates],
     }).advance(Infinity)!.violation;
@@ -87,9 +92,24 @@ function taught(plugin: ProtocolPlugin, { id }: Rule): readonly Row[] {
 }
 
 function shortened(plugin: ProtocolPlugin, rule: RuleId, property: string, found: Trace, source: Source): Row {
-  const shrinking = new Shrink(plugin, found, property);
+  const shrinking = new Shrink(plugin, found, property, { accepts: (scenario) => isFit(plugin, rule, scenario) });
   while (!shrinking.advance(SLICE));
-  return row(plugin, rule, property, shrinking.trace, source);
+  const { trace } = shrinking;
+  return row(plugin, rule, property, { ...trace, length: eventOfViolation(plugin, trace, property)! }, source);
+}
+
+/** A deadline may expire just after a shrunk run's last event. The page shows that only at the next one. */
+function eventOfViolation(
+  plugin: ProtocolPlugin,
+  { scenario, script, length }: Trace,
+  property: string,
+): number | undefined {
+  const scheduler = scriptScheduler(script, clockScheduler(scenario));
+  const run = new Run(plugin, { scenario, until: Infinity }, scheduler, new Set(), {
+    properties: [property],
+    most: length + 1,
+  });
+  return run.advance(Infinity)!.violation?.seq;
 }
 
 function row({ protocol }: ProtocolPlugin, rule: RuleId, property: string, trace: Trace, source: Source): Row {
@@ -130,41 +150,43 @@ async function known(plugin: ProtocolPlugin, { guards }: Rule, before: KnownViol
   const opened = before === null ? null : await decodeLink(plugins, before.fragment);
   if (before === null || opened?.shared == null) return [];
   const { trace } = opened.shared;
-  const { script, length } = trace;
   // Rules added after the link was made are off in the link, but on here.
   const scenario = { ...trace.scenario, off: [before.rule] };
-  const run = new Run(
-    plugin,
-    { scenario, until: Infinity },
-    scriptScheduler(script, clockScheduler(scenario)),
-    new Set(),
-    {
-      properties: [before.property],
-      most: length,
-    },
-  );
-  if (run.advance(Infinity)!.violation?.seq !== length) return [];
+  if (eventOfViolation(plugin, { ...trace, scenario }, before.property) !== trace.length) return [];
   return [
     {
       ...before,
       trace: { ...trace, scenario },
       seed:
-        before.seed === null || (await finds(plugin, before.rule, before.seed, guards))
+        before.seed === null || (await findWithSeed(plugin, before.rule, before.seed, guards)) !== null
           ? before.seed
           : await seedFor(plugin, before),
     },
   ];
 }
 
-async function finds(
+/** Shrinks the run of the known violation's seed again, which is much quicker than a new search. */
+async function shrinkAgain(
+  plugin: ProtocolPlugin,
+  { id, guards }: Rule,
+  old: Row | undefined,
+): Promise<readonly Row[]> {
+  if (old?.seed == null) return [];
+  const found = await findWithSeed(plugin, id, old.seed, guards);
+  if (found === null || !isFit(plugin, id, found.trace.scenario)) return [];
+  const source: Source = { found: old.found, seconds: old.seconds, seed: old.seed };
+  return [shortened(plugin, id, found.verdict.property, found.trace, source)];
+}
+
+async function findWithSeed(
   plugin: ProtocolPlugin,
   rule: RuleId,
   seed: number,
   properties: readonly string[],
-): Promise<boolean> {
+): Promise<FoundViolation | null> {
   const hunt = new Fuzzer(plugin, await plugin.randomTests(), { off: [rule], from: seed, step: 1, properties });
   hunt.last = seed;
-  return hunt.advance(Infinity) !== null;
+  return hunt.advance(Infinity);
 }
 
 /** The first seed that now violates the property, or null if none is found in time. */
@@ -186,19 +208,22 @@ async function seedFor(plugin: ProtocolPlugin, { rule, property }: KnownViolatio
 async function sought({ protocol, rule: id, before, link, recheck }: RuleTask): Promise<KnownViolation | null> {
   const plugin = await plugins.find(({ name }) => name === protocol)!.load();
   const rule = plugin.rules.find((one) => one.id === id)!;
-  const old = await known(plugin, rule, before);
-  const fresh =
-    recheck && old.length > 0
-      ? []
-      : link === null
-        ? [...taught(plugin, rule), ...searched(plugin, rule), ...(await hunted(plugin, rule))]
-        : await given(plugin, rule, link);
-  const rows = [...old, ...fresh];
-  // A handwritten run is used only if nothing else was found, however short it is.
+  const fits = ({ trace }: Row): boolean => isFit(plugin, id, trace.scenario);
+  const rows = [...(await known(plugin, rule, before))];
+  if (!rows.some(fits)) rows.push(...(await shrinkAgain(plugin, rule, rows[0])));
+  if (link !== null) rows.push(...(await given(plugin, rule, link)));
+  else if (!recheck || !rows.some(fits))
+    rows.push(...taught(plugin, rule), ...searched(plugin, rule), ...(await hunted(plugin, rule)));
+  // A run that is unfit or handwritten is used only if nothing better was found, however short it is.
   const [best] = rows.toSorted(
-    (a, b) => Number(a.found === 'plan') - Number(b.found === 'plan') || a.events - b.events || a.choices - b.choices,
+    (a, b) =>
+      Number(fits(b)) - Number(fits(a)) ||
+      Number(a.found === 'plan') - Number(b.found === 'plan') ||
+      a.events - b.events ||
+      a.choices - b.choices,
   );
   if (best === undefined) return null;
+  if (!fits(best)) console.warn(`${protocol}/${id}: no run with three servers and ordinary settings was found`);
   const { trace, ...rest } = best;
   return { ...rest, fragment: (await encodeLink(plugin, { trace, position: trace.length, checksum: null })).fragment };
 }

@@ -31,12 +31,20 @@ export interface ShrinkProgress {
   readonly params: Params | null;
 }
 
+interface ShrinkOptions {
+  readonly budget?: number;
+  readonly audit?: Audit | undefined;
+  /** A further condition that every smaller run must meet. */
+  readonly accepts?: (scenario: Scenario) => boolean;
+}
+
 export class Shrink {
   private readonly plugin: ProtocolPlugin;
   private readonly property: string;
   private readonly budget: number;
   private readonly work: Generator<void, void>;
   private readonly audit: Audit | undefined;
+  private readonly accepts: (scenario: Scenario) => boolean;
   /** A line of its plan stands for the audit, which is carried out again for each proposal. */
   private best: ShrinkCase;
   /** The same run with the audit's own choices. */
@@ -52,12 +60,13 @@ export class Shrink {
     plugin: ProtocolPlugin,
     { scenario, script, length }: Trace,
     property: string,
-    { budget = EVENT_BUDGET, audit }: { readonly budget?: number; readonly audit?: Audit | undefined } = {},
+    { budget = EVENT_BUDGET, audit, accepts = () => true }: ShrinkOptions = {},
   ) {
     this.plugin = plugin;
     this.property = property;
     this.budget = budget;
     this.audit = audit;
+    this.accepts = accepts;
     this.shown = { scenario, script, length };
     this.best = withAuditInPlan(this.shown);
     this.packets = findNamedPackets(plugin.protocol, this.shown);
@@ -96,7 +105,7 @@ export class Shrink {
   private take(proposal: ShrinkCase): boolean {
     const { scenario, script } = proposal;
     const room = weight(this.best) - weight({ ...proposal, length: 0 }) - 1;
-    if (room <= 0 || scenario.servers.length === 0) return false;
+    if (room <= 0 || scenario.servers.length === 0 || !this.accepts(scenario)) return false;
     const name = canonical([scenario, script] as never);
     if (this.known.has(name)) return false;
     this.known.add(name);
