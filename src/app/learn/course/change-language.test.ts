@@ -51,7 +51,7 @@ async function goToStep(step: number): Promise<void> {
 sweep([
   ['a lesson', () => openFragment(lab, plugins, '#lesson=no-vote')],
   ['a written guide', () => openFragment(lab, plugins, `#/raft/${raft.scenarios[0]!.id}`)],
-  ['a generated guide', () => watchViolation(lab, plugins, VIOLATIONS[0]!)],
+  ['a generated guide', () => watchViolation(lab, plugins, raft, VIOLATIONS[0]!)],
   ['a review question', () => askAboutLessons(lab, plugins, [COURSE[0]!], 10)],
 ] as const)('%s changes its language and keeps its place', async (_name, open) => {
   await open();

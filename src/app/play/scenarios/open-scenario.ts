@@ -44,18 +44,18 @@ export async function fetchPlugin(
 
 /**
  * Starts a scenario. It waits for the reader, with its guide if it has one, and simply plays if guides are turned off.
- * The page's initial run waits for the screen through `shown`.
+ * The page's initial run waits for the screen through `shown`. With `canUndo`, Undo returns to the run on screen.
  */
 export async function beginScenario(
   lab: Lab,
   plugin: ProtocolPlugin,
   preset: ScenarioPreset,
   shown?: Promise<void>,
+  canUndo = isRestart(lab, preset),
 ): Promise<void> {
   const { embedded, preferences } = lab.store.getState();
   const waits = !embedded && preferences.guides;
   const mayHaveGuide = waits && preset.isStory !== true && preset.opensUnguided !== true;
-  const canUndo = isRestart(lab, preset);
   const open = async (): Promise<void> => {
     await lab.open(plugin, preset.scenario, preset.id, canUndo);
     const { branch } = lab.store.getState();

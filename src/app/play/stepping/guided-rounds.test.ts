@@ -259,7 +259,7 @@ test(
     const { notes, rules, properties } = raft.strings.en;
     const refused = notes['vote-refused-already-voted']!({ candidate: 'n1', term: 1, votedFor: 'n2' }, 'n2', []).title;
     const lab = await idleLab(raft, raft.scenarios[0]!.scenario);
-    await watchViolation(lab, plugins, voteOnce);
+    await watchViolation(lab, plugins, raft, voteOnce);
     const without = await pressUntil(lab, 'task');
     expect(without[0]!.say).toContain(rules['vote-once']!.title);
     expect(without.map(({ hint }) => hint)).toContain(`With the rule on: ${refused}.`);
@@ -275,7 +275,7 @@ test(
 test('with guides turned off, a known violation just plays', async () => {
   const lab = await idleLab(raft, raft.scenarios[0]!.scenario);
   lab.setPreferences({ guides: false });
-  await watchViolation(lab, plugins, voteOnce);
+  await watchViolation(lab, plugins, raft, voteOnce);
   await atRest(lab);
   expect(controllerOf(lab).activity.kind).toBe('free');
   expect(lab.store.getState()).toMatchObject({ status: 'violated', cursor: voteOnce.events });

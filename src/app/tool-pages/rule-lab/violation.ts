@@ -1,4 +1,4 @@
-/** The shortest violation known for each rule that is switched off: a row of the Rules page. */
+/** A short run that violates a property because one rule is off. *Watch it fail* opens it if the rule has no scenario. */
 import type { RuleId } from '#model/protocol.ts';
 
 export interface KnownViolation {

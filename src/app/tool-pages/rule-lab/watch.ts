@@ -1,30 +1,45 @@
-/** Plays a known violation from the start of its run. */
-import type { PluginSource } from '#model/plugin.ts';
+/** *Watch it fail*: opens the rule's own scenario, or else its stored run, at the start and with a guide. */
+import type { ProtocolPlugin, PluginSource } from '#model/plugin.ts';
 import { decodeLink } from '#app/share/codec.ts';
-import { openFragment } from '#app/site/address/address.ts';
 import type { Lab } from '#app/lab.ts';
+import { beginScenario } from '#app/play/scenarios/open-scenario.ts';
+import { CLOSED } from '#app/screen/drawers.ts';
 import { guideThrough } from '#app/tool-pages/explore/watch.ts';
+import { scenarioToWatch } from './rule-scenario.ts';
 import type { KnownViolation } from './violation.ts';
 
-/** Opens the run with a guide. Returns false, after showing an error, if it could not be opened. */
-export function watchViolation(
+/** From the Rules page. The drawers close, so that the stage has its full height. */
+export async function watchViolation(
   lab: Lab,
   plugins: readonly PluginSource[],
-  { fragment, property }: Pick<KnownViolation, 'fragment' | 'property'>,
-): Promise<boolean> {
-  const link = `#${fragment.replace(/&t=\d+$/, '&t=0')}`;
-  // The run is neither the user's own nor a sender's.
-  return guideThrough(lab, property, () => openFragment(lab, plugins, link, false, false));
+  plugin: ProtocolPlugin,
+  violation: KnownViolation,
+): Promise<void> {
+  lab.screen.drawers.setState(CLOSED);
+  await openViolation(lab, plugins, plugin, violation, false);
+  lab.showScenarioPicture();
 }
 
-/** The same from a run of that protocol, to which Undo returns. The drawers stay as they are. */
-export function visitViolation(
+/** From a run of the same protocol, to which Undo returns. The drawers stay as they are. */
+export function visitViolation(lab: Lab, plugins: readonly PluginSource[], violation: KnownViolation): Promise<void> {
+  return openViolation(lab, plugins, lab.store.getState().plugin, violation, true);
+}
+
+async function openViolation(
   lab: Lab,
   plugins: readonly PluginSource[],
-  { fragment, property }: KnownViolation,
-): Promise<boolean> {
-  return guideThrough(lab, property, async () => {
-    const { plugin, shared } = await decodeLink(plugins, fragment);
-    return (await lab.openShared(plugin!, { ...shared!, position: 0 }, null, true)) === null;
+  plugin: ProtocolPlugin,
+  { rule, fragment, property }: KnownViolation,
+  canUndo: boolean,
+): Promise<void> {
+  const preset = scenarioToWatch(plugin, rule);
+  // Even a story gets a guide, which offers to switch the rule on.
+  if (preset !== null) {
+    const { isStory: _, ...guided } = preset;
+    return beginScenario(lab, plugin, guided, undefined, canUndo);
+  }
+  await guideThrough(lab, property, async () => {
+    const { shared } = await decodeLink(plugins, fragment);
+    return (await lab.openShared(plugin, { ...shared!, position: 0 }, null, canUndo)) === null;
   });
 }

@@ -53,9 +53,9 @@ export function RuleRow({ row, plugin }: { readonly row: Row; readonly plugin: P
           <button
             type="button"
             className={controls.button}
-            title={strings.events(violation.events)}
+            title={row.scenario === null ? strings.events(violation.events) : strings.scenario(row.scenario)}
             aria-label={strings.watchNamed(row.title)}
-            onClick={() => void watchViolation(lab, plugins(), violation)}
+            onClick={() => void watchViolation(lab, plugins(), plugin, violation)}
           >
             <Play size={14} aria-hidden />
             {strings.watch}

@@ -1,5 +1,6 @@
 /** What a row of the Rules page shows. */
 import { propertyTitle } from '#app/plugins/property-strings.ts';
+import { scenarioToWatch } from '#app/tool-pages/rule-lab/rule-scenario.ts';
 import type { KnownViolation } from '#app/tool-pages/rule-lab/violation.ts';
 import { filterWords, foldForFilter } from '#base/filter-words.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
@@ -15,9 +16,9 @@ export interface Row {
   /** The titles of the properties that are violated without the rule, most significant first. */
   readonly guards: readonly string[];
   readonly violation: KnownViolation | null;
-  /**
-   * The title of the property that `violation` violates, or else of the most significant one that the rule protects.
-   */
+  /** The title of the scenario that *Watch it fail* opens instead of the stored run, if any. */
+  readonly scenario: string | null;
+  /** The title of the property that the opened run violates, or else of the most significant one that the rule protects. */
   readonly violated: string;
 }
 
@@ -31,16 +32,18 @@ export function rowsOf(
   const strings = plugin.strings[language];
   return plugin.rules.map(({ id, source, guards }) => {
     const violation = violations.find((one) => one.protocol === name && one.rule === id) ?? null;
+    const preset = scenarioToWatch(plugin, id);
     const said = strings.rules[id];
     return {
       protocol: name,
       id,
       source,
       violation,
+      scenario: preset && (strings.scenarios[preset.id]?.title ?? preset.id),
       title: said?.title ?? id,
       text: said?.text ?? '',
       guards: guards.map((property) => propertyTitle(plugin, language, property)),
-      violated: propertyTitle(plugin, language, violation?.property ?? guards[0] ?? ''),
+      violated: propertyTitle(plugin, language, preset?.violates ?? violation?.property ?? guards[0] ?? ''),
     };
   });
 }
