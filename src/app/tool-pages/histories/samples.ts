@@ -22,10 +22,10 @@ export const HISTORY_SAMPLES = {
 {:process 1 :type :ok     :f :add  :value 2}
 {:process 2 :type :invoke :f :read :value nil}
 {:process 2 :type :ok     :f :read :value 2}`,
-  writeSkew: `{:process 0 :type :invoke :f :txn :value [[:r 1 nil] [:append 2 1]]}
-{:process 1 :type :invoke :f :txn :value [[:r 2 nil] [:append 1 1]]}
-{:process 0 :type :ok     :f :txn :value [[:r 1 []] [:append 2 1]]}
-{:process 1 :type :ok     :f :txn :value [[:r 2 []] [:append 1 1]]}
-{:process 2 :type :invoke :f :txn :value [[:r 1 nil] [:r 2 nil]]}
-{:process 2 :type :ok     :f :txn :value [[:r 1 [1]] [:r 2 [1]]]}`,
+  writeSkew: `{:process 0 :type :invoke :f :txn :value [[:r :x nil] [:append :y 1]]}
+{:process 1 :type :invoke :f :txn :value [[:r :y nil] [:append :x 1]]}
+{:process 0 :type :ok     :f :txn :value [[:r :x []] [:append :y 1]]}
+{:process 1 :type :ok     :f :txn :value [[:r :y []] [:append :x 1]]}
+{:process 2 :type :invoke :f :txn :value [[:r :x nil] [:r :y nil]]}
+{:process 2 :type :ok     :f :txn :value [[:r :x [1]] [:r :y [1]]]}`,
 };

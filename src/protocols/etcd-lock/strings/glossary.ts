@@ -15,7 +15,7 @@ const en = glossary({
     'The revision at which a key was created. It is both the key’s place in the queue and its fencing token.',
   'checkpoint, checkpoints': 'A log entry that records how long a lease has left. A new leader continues from it.',
   lessor: 'The part of a server that tracks lease deadlines. It is active only on the leader.',
-  'watch, watches': 'A client’s request to be notified when a key is deleted. The server keeps it in memory.',
+  '[watch], watches': 'A client’s request to be notified when a key is deleted. The server keeps it in memory.',
   prefix: 'The common start of the names of all keys for one lock: x/ for the lock x.',
   'Txn, TxnResult':
     'A transaction and its result. It creates the client’s key if that is missing, and reports which key owns the lock.',

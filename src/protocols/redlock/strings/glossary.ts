@@ -5,7 +5,7 @@ import { redisGlossaryEnglish } from '#protocols/shared/redis/strings/glossary.t
 
 const en = glossary({
   ...redisGlossaryEnglish,
-  'grant, grants':
+  'grant, [grants]':
     'The period for which a client is entitled to a lock: from acquiring it until it unlocks or the TTL has passed in real time. No master keeps track of it.',
   'holder, holders':
     'A client that has acquired a lock and not released it, as long as the TTL has not passed in real time.',

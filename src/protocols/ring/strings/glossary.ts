@@ -7,7 +7,8 @@ const en = glossary({
     'Keys and servers are placed on a circle by their hashes. A key belongs to the next servers clockwise.',
   'ring version, known ring version':
     'A number that increases with every membership change. Servers spread the newest ring by gossip.',
-  'copies, replica, replicas': 'The values that servers store for a key. N servers store each key.',
+  copies: 'The values that servers store for a key. N servers store each key.',
+  'replica, replicas': 'One of the N servers that store a key. They are the first N servers clockwise from the key.',
   'quorum, quorums':
     'A write waits for W copies, and a read for R replies. If R + W > N, every read quorum overlaps every write quorum.',
   'coordinator, coordinates': 'The server that handles a client’s request and contacts the key’s replicas.',

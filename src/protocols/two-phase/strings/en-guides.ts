@@ -88,7 +88,7 @@ const en = {
     stops: {
       coordinatorCrashes: 'n1 decides to commit, but crashes before any participant finds out.',
       blocked: 'The participants wait with their data locked.',
-      heuristicDecision: 'An operator gives up waiting and forces n3 to abort.',
+      heuristicDecision: 'An operator gives up waiting and makes n3 abort.',
       heuristicDamage: 'The decision was commit, but n3 has discarded its write of y, and nothing repairs that.',
     },
     saw: [

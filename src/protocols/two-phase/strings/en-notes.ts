@@ -218,7 +218,7 @@ export const englishNotes = noteTexts<NoteParams, TwoPhaseRule>({
     ${peer} does not know the outcome of ${tid}.`,
   'peer-is-late': ({ tid, peer }, node) => `${node} ignores a reply from ${peer}
     ${peer} did not know the outcome of ${tid}, and ${node} is no longer in doubt about it.`,
-  'heuristic-decision': ({ tid, decision, keys: names }, node) => `An operator forces ${node} to ${decision} ${tid}
+  'heuristic-decision': ({ tid, decision, keys: names }, node) => `An operator makes ${node} ${decision} ${tid}
     This is a heuristic decision: ${node} does not know the outcome. It releases ${keys(names)}.
     It still has to learn the outcome.`,
   'heuristic-refused': ({ tid, client }, node) => `${node} refuses a heuristic decision

@@ -274,9 +274,9 @@ export const englishScenarios = scenarioTexts<ScenarioId>({
   'asked-elsewhere': `The retry goes to another coordinator
     c1 retries with n2, which begins a transaction that n1 has already committed and then reports it as aborted.`,
   'heuristic-right': `A correct heuristic decision
-    While all participants are blocked, an operator forces n3 to commit. n3 releases its locks immediately, and the outcome turns out to be commit.`,
+    While all participants are blocked, an operator makes n3 commit. n3 releases its locks immediately, and the outcome turns out to be commit.`,
   'heuristic-wrong': `A wrong heuristic decision
-    An operator forces n3 to abort a transaction that n1 has committed. The data on n3 is now wrong and has to be repaired manually.`,
+    An operator makes n3 abort a transaction that n1 has committed. The data on n3 is now wrong and has to be repaired manually.`,
   'request-forgotten': `An abort lost in a power failure
     n1 tells c1 that its transaction is aborted, loses its record of the request in a power failure, and then commits a late duplicate.`,
   'guess-told': `A wrong heuristic decision is passed on

@@ -22,6 +22,21 @@ test.each([
   expect(marked(raft, text)).toBe(expected);
 });
 
+test.each([
+  ['etcd-lock', 'c2 has to watch again.', 'watch'],
+  ['chubby', 'The master grants the lock.', 'grants'],
+])('in %s, the verb in “%s” is not explained as a noun', async (subject, text, verb) => {
+  const glossary = await glossaryOf(await plugins.find(({ name }) => name === subject)!.load(), 'en');
+  expect(marked(glossary, text)).not.toContain(`<${verb}>`);
+  expect(explained(glossary, verb)).not.toBeNull();
+});
+
+test('on the ring, replicas are servers, and copies are values', async () => {
+  const glossary = await glossaryOf(await plugins.find(({ name }) => name === 'ring')!.load(), 'en');
+  expect(explained(glossary, 'replicas')).toMatch(/^One of the N servers/);
+  expect(explained(glossary, 'copies')).toMatch(/^The values/);
+});
+
 const chinese: Glossary = {
   lab: [['Leader'], ['选举'], ['选举超时'], ['任期'], ['键']].map((forms) => ({ forms, text: `${forms[0]} 的定义` })),
   protocol: [{ forms: ['日志'], text: '日志的定义' }],

@@ -7,7 +7,7 @@ export const lockGlossaryEnglish: GlossaryTexts = {
     'A number that increases with each holder of a lock. The resource refuses requests with a lower token than it has already seen.',
   resource:
     'The thing that the lock protects. Here it is a server that stores one list per lock, to which clients append their names.',
-  'grant, grants': 'The period during which the lock service records a client as the holder of a lock.',
+  'grant, [grants]': 'The period during which the lock service records a client as the holder of a lock.',
   'holder, holders': 'The client that holds a lock according to the lock service’s records.',
   'in doubt':
     'A lock is in doubt when its client has lost contact with the service and cannot tell whether it still holds it.',

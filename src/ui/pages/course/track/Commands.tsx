@@ -8,7 +8,9 @@ export function Commands({ text }: { readonly text: string }) {
     <>
       <pre className={content.code}>{text}</pre>
       <p>
-        <a href="#/tools/command-line">{useStrings(trackStrings).page.install}</a>
+        <a className={content.link} href="#/tools/command-line">
+          {useStrings(trackStrings).page.install}
+        </a>
       </p>
     </>
   );
