@@ -121,6 +121,7 @@ const OWN_PLAN =
 
 test('the faults of a typed plan have a turning point, and its values are unchanged', async ({ lab }) => {
   await lab.open(OWN_PLAN);
+  await lab.narration.getByRole('button', { name: 'Why?' }).click(); // The facts leave no line free.
   await expect(lab.narration.locator('[data-line=turning-point]')).toContainText(
     'n1 stores entry 3 (c1.1 = c1.2) from n3.',
   );
@@ -157,4 +158,19 @@ test('on a slow network, a timeout gives its cause, and the conclusion offers to
   await expect(lab.narration).toContainText('A fault remains: messages take 1000 ms.');
   await lab.narration.getByRole('button', { name: 'Restore the network' }).click();
   await expect(lab.sentence).toHaveText('Messages now take 10 ms.');
+});
+
+test('continuous Play reaches the conclusion, and a reload returns to it', async ({ lab, page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await lab.open('#/raft/election-and-write');
+  await conclude(lab);
+  await lab.controls.getByRole('button', { name: 'Speed: 1×' }).click();
+  await page.getByRole('menuitemradio', { name: 'Continuous' }).click();
+  await lab.play();
+  await lab.narration.getByRole('button', { name: 'Isolate n3' }).click();
+  await expect(lab.sentence).toContainText('n3 still acts as a leader', { timeout: 30_000 });
+  await expect(lab.root).toHaveAttribute('data-status', 'playing');
+  await expect(page).toHaveURL(/conclusion/);
+  await page.reload();
+  await expect(lab.sentence).toContainText('n3 still acts as a leader');
 });

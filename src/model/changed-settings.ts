@@ -22,6 +22,11 @@ export function changedSettings(
   });
 }
 
+/** Whether the user has made any time longer or shorter. */
+export function hasChangedTime(plugin: ProtocolPlugin, scenario: Scenario): boolean {
+  return changedSettings(plugin, scenario).some((one) => !Number.isNaN(lengthOf(one, scenario.config[one.key]!)));
+}
+
 /** The keys of the times that the user has made longer than their defaults. */
 export function raisedTimes(plugin: ProtocolPlugin, scenario: Scenario): readonly string[] {
   return changedSettings(plugin, scenario)

@@ -3,6 +3,7 @@ import type { Concluded, Conclusions } from '#app/narration/rounds/conclusion/co
 import { addCuts, isolateNode } from '#kernel/cuts.ts';
 import { allRepairsAt } from '#app/play/faults/heal.ts';
 import { serverActions } from '#app/play/faults/server-actions.ts';
+import { chooseLines } from '#app/play/stepping/conclusion-lines.ts';
 import { finaleAt, type Finale } from '#app/play/stepping/experiments.ts';
 import { rosterOf } from '#app/plugins/plugin-view.ts';
 import { items } from '#base/sequence.ts';
@@ -26,16 +27,14 @@ export interface Screen extends Conclusion, Omit<Finale, 'conclusion'> {
 /** Whether each rule holds, or undefined if it does not apply. */
 type Rules = Record<'fresh' | 'named' | 'majority' | 'blockage' | 'harm' | 'survives' | 'request', boolean | undefined>;
 
-/** The headline and the lines under it in a laptop's window, as `divide` in `Conclusion.tsx` chooses them. */
+/** The headline and the lines under it in a laptop's window. */
 export function screenOf({ story: { conclusions }, branch, stops }: Leg): Screen {
   const event = Math.min(conclusions.settle(branch, stops.at(-1)!), branch.moments.length - 1);
   let last: Concluded | undefined;
   const spy: Conclusions = { ...conclusions, at: (...given) => (last = conclusions.at(...given)) };
   const { conclusion, question, experiments } = finaleAt(spy, branch, event, { name: '', text: '' }, 'en');
-  const room = question === null ? 2 : 1;
   const all = conclusion.facts.map((fact, index) => ({ ...fact, about: last!.topics[index + 1] ?? [] }));
-  const answer = conclusion.rank === 'answer' ? undefined : all.find(({ rank }) => rank === 'answer');
-  const facts = all.filter((one) => one !== answer).filter((one, index) => index < room || one.isEssential);
+  const { facts, answer } = chooseLines({ ...conclusion, facts: all }, { question });
   const headline = { text: conclusion.text, about: last!.topics[0]! };
   const shown = [headline, ...facts, ...(answer ? [answer] : [])];
   return { ...conclusion, question, experiments, shown, world: branch.moments[event]!.world };

@@ -26,9 +26,7 @@ const conclusions = new WeakMap<Reading, Promise<Conclusions>>();
 export function conclusionsOf(reading: Reading): Promise<Conclusions> {
   const known = conclusions.get(reading);
   if (known !== undefined) return known;
-  const loading = import('./conclusion/conclude.ts').then(({ loadConclusions }) =>
-    loadConclusions(reading.voice, reading),
-  );
+  const loading = import('./conclusion/conclude.ts').then(({ loadPageConclusions }) => loadPageConclusions(reading));
   conclusions.set(reading, loading);
   loading.catch(() => conclusions.delete(reading));
   return loading;

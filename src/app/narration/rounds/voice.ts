@@ -20,6 +20,8 @@ export interface Voice {
   readonly strings: StoryStrings;
   /** Null if the meaning of the commands is not known. */
   readonly staleReads: StaleReads | null;
+  /** Leaves the settings' keys out of conclusions. */
+  readonly hidesKeys?: boolean;
 }
 
 /** `plugin` must be the variant for this scenario. Rejects if the story's code cannot be fetched. */

@@ -2,8 +2,9 @@
  * What two concluded runs show. One run of each cannot tell luck from design, so no text compares their results. The other
  * run only affects which facts, requests and properties are listed.
  */
-import { conclusionsOf, readingOf } from '#app/narration/rounds/stops.ts';
+import { readingOf } from '#app/narration/rounds/stops.ts';
 import { propertyTitle } from '#app/plugins/property-strings.ts';
+import { hasChangedTime } from '#model/changed-settings.ts';
 import type { Conclusion } from '#model/conclusion.ts';
 import type { Language } from '#model/language.ts';
 import { findMismatches, type Mismatch } from './mismatches.ts';
@@ -26,7 +27,7 @@ const MOST_ADDED_STEPS = 20;
 
 /** Returns null if either run has a round left. */
 export async function concludePair(ends: Pair<Position>, language: Language): Promise<PairEnding | null> {
-  const [a, b] = await Promise.all(mapPair(ends, (end) => concludeRun(end, language)));
+  const [a, b] = await Promise.all(mapPair(ends, (end) => concludeRun(end, language, !hasUserChangedTime(ends))));
   if (a === null || b === null) return null;
   const all = [a.steps, b.steps] as const;
   const steps = chooseSteps(all);
@@ -52,12 +53,20 @@ export async function concludePair(ends: Pair<Position>, language: Language): Pr
 async function concludeRun(
   end: Position,
   language: Language,
+  hidesKeys: boolean,
 ): Promise<{ conclusion: Conclusion; steps: readonly Step[] } | null> {
   const { branch, cursor } = end;
   const reading = await readingOf(branch, language);
-  const conclusions = await conclusionsOf(reading);
+  const { loadPageConclusions } = await import('#app/narration/rounds/conclusion/conclude.ts');
+  const conclusions = await loadPageConclusions(reading, hidesKeys);
   const ending = reading.ending(branch, cursor);
   return ending && { conclusion: conclusions.at(branch, cursor, ending).conclusion, steps: listSteps(end, reading) };
+}
+
+/** Both columns word a timeout alike. If the protocols differ, a time that only one has was carried over by the lab. */
+function hasUserChangedTime(ends: Pair<Position>): boolean {
+  const [a, b] = mapPair(ends, ({ branch }) => hasChangedTime(branch.plugin, branch.scenario));
+  return ends[0].branch.scenario.protocol === ends[1].branch.scenario.protocol ? a || b : a && b;
 }
 
 /** If only one column showed a fact that both runs have, such as a timeout, it would look like a difference. */

@@ -11,11 +11,9 @@ import { cachedPerObject } from '#base/maps.ts';
 import { joinSentences } from '#base/prose.ts';
 import type { Ending, Round } from '#model/story.ts';
 import type { Moment } from '#model/world.ts';
+import { MOST_LINES } from './conclusion-lines.ts';
 import type { Modes } from './modes.ts';
 import { trafficIn } from './traffic.ts';
-
-/** The page shows this many facts under a headline. */
-const SHOWN_FACTS = 2;
 
 /** `to` is the event that it describes. */
 export interface EarlierConclusion extends Pick<Round, 'to' | 'at'> {
@@ -67,7 +65,7 @@ export async function conclusionBetween(
   const event = Math.max(from, settled);
   const timeToRead = (): number => {
     const { conclusion } = conclusions.at(branch, event, ending);
-    return readingTime(joinSentences([conclusion, ...conclusion.facts.slice(0, SHOWN_FACTS)].map(({ text }) => text)));
+    return readingTime(joinSentences([conclusion, ...conclusion.facts.slice(0, MOST_LINES)].map(({ text }) => text)));
   };
   return { to: event, at: branch.moments[event]!.world.now, ending, timeToRead };
 }

@@ -7,6 +7,7 @@ import type { NoteParams } from '#protocols/multi-primary/node/notes.ts';
 import type { Durable, Message, ServerState } from '#protocols/multi-primary/node/state.ts';
 import { includes, type Vector } from '#protocols/multi-primary/node/vector.ts';
 import { multiPrimaryStoryStrings } from '#protocols/multi-primary/strings/en-story.ts';
+import { failureReasonStrings } from '#protocols/shared/client/strings/en-refusals.ts';
 import { notesOf, titled } from '#protocols/shared/kit/story/notes.ts';
 import { multiPrimaryOutlook } from './outlook.ts';
 
@@ -34,6 +35,7 @@ export const multiPrimaryRoundTable = inEachLanguage((language) => {
     accesses: () => [],
     outlook: (world, scenario) => multiPrimaryOutlook(world, scenario, language),
     concluder: async () => (await import('./conclusion.ts')).multiPrimaryConcluder(language),
+    refusals: failureReasonStrings[language],
     lines: {
       'accepts-write': {
         ...titled(names.write),

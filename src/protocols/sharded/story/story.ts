@@ -199,7 +199,7 @@ export const shardedRoundTable = inEachLanguage((language) => {
         : undefined,
     outlook: (world, scenario, observed) => shardedOutlook(world, scenario, observed as ShardedObserved, language),
     concluder: async () => (await import('./conclusion.ts')).shardedConcluder(language),
-    refusals: { refused: strings.operationRefused },
+    refusals: { ...strings.adminRefusals, refused: strings.operationRefused },
     role(state) {
       const groups = Object.entries(state.kind === 'server' ? state.groups : {});
       const led = groups.filter(([, { leading }]) => leading !== null).map(([group]) => group);

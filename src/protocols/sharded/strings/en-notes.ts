@@ -27,7 +27,7 @@ const OBJECTIONS = {
   silence: 'some groups did not vote in time',
 } as const;
 
-const ADMIN: { readonly [why: string]: string } = {
+export const ADMIN: { readonly [why: string]: string } = {
   'no-such-group': 'there is no such group',
   'already-there': 'the configuration already says so',
   'not-there': 'the group has not joined',

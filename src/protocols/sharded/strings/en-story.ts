@@ -5,6 +5,7 @@ import type { NodeId } from '#model/protocol.ts';
 import { does, nodeList } from '#model/strings/en-phrases.ts';
 import type { GroupId, Outcome, Reason, ShardId } from '#protocols/sharded/node/state.ts';
 import { agree, the, type Named } from '#protocols/shared/transactions/strings/en-story.ts';
+import { ADMIN } from './en-notes.ts';
 
 type Groups = readonly GroupId[];
 type Shards = readonly ShardId[];
@@ -77,6 +78,7 @@ const en = {
     route === null
       ? `${client} receives configuration ${config}.`
       : `${client} learns that ${route.key} is in shard ${route.shard}, which ${route.isServed ? `${route.group} serves` : `is assigned to ${route.group}`}, and sends its request there.`,
+  adminRefusals: ADMIN,
   operationRefused: (command: string) =>
     [
       ...(/(^|; )check /.test(command) ? ['a key does not have the value that it checks for'] : []),

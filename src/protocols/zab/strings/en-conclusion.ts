@@ -15,6 +15,8 @@ const en = {
     `${does(nodes, 'is', 'are')} ${isCutOff ? 'cut off and ' : ''}not serving clients.`,
   unreachable: (candidate: NodeId, nodes: Nodes) =>
     `${candidate} keeps being elected but cannot lead, because it is cut off from ${nodeList(nodes)}.`,
+  wonByHistory: (leader: NodeId, losers: Nodes) =>
+    `${leader} beat ${nodeList(losers)} despite its lower id, because its history was more recent.`,
   leftOut: (writes: Writes, epoch: number) => `epoch ${epoch} began without ${writes.length === 1 ? 'it' : 'them'}`,
   why: 'A proposal is lost once a later epoch starts broadcasting without it.',
 };

@@ -1,8 +1,11 @@
 /** Follows a client's request through redirects and forwarding, to say why no server accepted it. */
 import type { DeadEnd } from '#app/narration/rounds/strings/en-conclusion.ts';
+import type { Voice } from '#app/narration/rounds/voice.ts';
+import { getOwn } from '#base/own.ts';
 import type { Operation } from '#model/operation.ts';
 import type { NodeId, OpId } from '#model/protocol.ts';
 import { isLinkOpen } from '#model/reach.ts';
+import { resultText } from '#model/result.ts';
 import type { Moment, Packet } from '#model/world.ts';
 
 interface Request {
@@ -47,6 +50,13 @@ export function findDeadEnd(operation: Operation, moments: readonly Moment[]): D
     return { server: packet.to, kind: hasReconnected(operation, moments, world.seq) ? 'refused' : status };
   }
   return null;
+}
+
+/** Why a server refused the request, as a clause. */
+export function findRefusal({ roundTable, plugin }: Voice, { command, returned }: Operation): string | undefined {
+  if (returned?.outcome !== 'fail') return undefined;
+  const refusal = getOwn(roundTable?.refusals ?? {}, resultText(returned.result));
+  return typeof refusal === 'function' ? refusal(plugin.commands.print(command)) : refusal;
 }
 
 /** A client gives up at its first timeout, instead of at its deadline, only if the servers could not detect a repeat. */

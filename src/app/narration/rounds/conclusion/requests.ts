@@ -2,7 +2,6 @@
 import type { Branch } from '#app/run/branch.ts';
 import { conclusionStrings } from '#app/narration/rounds/strings/en-conclusion.ts';
 import type { Voice } from '#app/narration/rounds/voice.ts';
-import { getOwn } from '#base/own.ts';
 import { isMadeUp } from '#app/narration/rounds/made-up-value.ts';
 import { PROMISES } from '#checks/properties.ts';
 import type { StaleRead } from '#checks/stale-reads.ts';
@@ -12,6 +11,7 @@ import { serverOf, type Operation } from '#model/operation.ts';
 import { resultText } from '#model/result.ts';
 import { keyReadBy } from '#model/strings/en-phrases.ts';
 import { clientLines, obstacleTo } from './clients.ts';
+import { findRefusal } from './request-path.ts';
 
 /** Proving that a read is stale takes a pass over the history, so only the latest reads are examined. */
 const MOST_READS = 50;
@@ -74,10 +74,8 @@ function tellOutcome(voice: Voice, { moments }: EndOfRun, operation: Operation):
   const strings = conclusionStrings[voice.language];
   const { client, returned } = operation;
   const command = voice.plugin.commands.print(operation.command);
-  const refusal =
-    returned?.outcome === 'fail' ? getOwn(voice.roundTable?.refusals ?? {}, resultText(returned.result)) : undefined;
-  if (refusal !== undefined)
-    return strings.refused(client, command, typeof refusal === 'string' ? refusal : refusal(command));
+  const refusal = findRefusal(voice, operation);
+  if (refusal !== undefined) return strings.refused(client, command, refusal);
   const obstacle = returned === null || moments[returned.seq]!.packet !== null ? null : obstacleTo(operation, moments);
   return obstacle === null
     ? clientLines(voice, [operation], moments)[0]!.text

@@ -1,4 +1,4 @@
-/** Names the settings whose timeouts have ended operations. */
+/** Says which time limits have ended operations. */
 import { conclusionStrings } from '#app/narration/rounds/strings/en-conclusion.ts';
 import type { Voice } from '#app/narration/rounds/voice.ts';
 import type { Branch } from '#app/run/branch.ts';
@@ -12,7 +12,7 @@ import type { Conclusion, EndOfRun, Summary } from '#model/conclusion.ts';
  * After the user has raised a time, they are shown even if the others take up all the room.
  */
 export function tellTimeouts(
-  { language, plugin }: Voice,
+  { language, plugin, hidesKeys }: Voice,
   branch: Branch,
   end: EndOfRun,
   { counted }: Summary,
@@ -27,10 +27,11 @@ export function tellTimeouts(
   return [...groups.values()].map((group) => {
     const { op, limits } = group[0]!;
     const only = group.length === 1 ? operations.find((one) => one.op === op) : undefined;
+    const reason = hidesKeys ? strings.limits(limits.map(({ value }) => value)) : strings.namedLimits(limits);
     const text =
       only === undefined
-        ? strings.severalTimedOut(group.length, limits)
-        : strings.timedOut(only.client, plugin.commands.print(only.command), limits);
+        ? strings.severalTimedOut(group.length, reason)
+        : strings.timedOut(only.client, plugin.commands.print(only.command), reason);
     const isEssential = raisedTimes(plugin, branch.scenario).length > 0;
     return { rank: 'state', kind: 'clients', text, ...(isEssential && { isEssential }) };
   });

@@ -18,7 +18,7 @@ import type {
 import type { NodeId, Outcome } from '#model/protocol.ts';
 import type { Moment } from '#model/world.ts';
 import { countEach, isAwaited, obstacleTo } from './clients.ts';
-import { findDeadEnd, hasAvoidedRetry, requestIn } from './request-path.ts';
+import { findDeadEnd, findRefusal, hasAvoidedRetry, requestIn } from './request-path.ts';
 
 type Knowledge = keyof ConclusionStrings['knowledge'];
 
@@ -36,13 +36,13 @@ export interface Account extends Pick<
 const MOST_SENTENCES = 4;
 
 export function accountForWrites(
-  { plugin, language }: Voice,
+  voice: Voice,
   concluder: Concluder,
   { statusOf }: Summary,
   operations: readonly Operation[],
   moments: readonly Moment[],
 ): { readonly accounts: readonly Account[]; readonly lines: readonly ConclusionLine[] } {
-  const strings = conclusionStrings[language];
+  const strings = conclusionStrings[voice.language];
   const received = new Set(
     moments.flatMap(({ packet, node }, seq) =>
       packet !== null && node === packet.to && moments[seq - 1]!.world.nodes[node]!.status === 'up'
@@ -53,7 +53,7 @@ export function accountForWrites(
   const inFlight = new Map(moments.at(-1)!.world.packets.map((packet) => [requestIn(packet), packet.to]));
   const accounts = operations.flatMap((operation): Account[] => {
     const { op, client, returned } = operation;
-    const command = plugin.commands.print(operation.command);
+    const command = voice.plugin.commands.print(operation.command);
     const name = concluder.nameOf?.(operation.command, command) ?? null;
     if (name === null) return [];
     const told = returned?.outcome ?? null;
@@ -63,7 +63,7 @@ export function accountForWrites(
       fate: 'never-received',
       servers: [],
       say: hasReachedServer
-        ? (writes) => strings.neverAccepted(writes, findDeadEnd(operation, moments))
+        ? (writes) => tellUnaccepted(voice, writes, operation, moments)
         : (writes) => strings.neverReceived(writes, obstacleTo(operation, moments)),
     };
     const status = withRetries(found, inFlight.get(op), isWaiting, strings);
@@ -80,6 +80,19 @@ export function accountForWrites(
     { kind: isOpen ? 'open' : 'lost', text: describe(others, strings) },
   ];
   return { accounts, lines: lines.filter(({ text }) => text !== '') };
+}
+
+function tellUnaccepted(
+  voice: Voice,
+  writes: readonly string[],
+  operation: Operation,
+  moments: readonly Moment[],
+): string {
+  const strings = conclusionStrings[voice.language];
+  const refusal = findRefusal(voice, operation);
+  return refusal === undefined
+    ? strings.neverAccepted(writes, findDeadEnd(operation, moments))
+    : strings.writeRefused(writes, refusal);
 }
 
 /** A write stays open while its request can still arrive. `to` is the server to which a copy is in flight. */

@@ -63,9 +63,6 @@ function outcomeText({ outcome, result }: ToldRequest): string {
   return result === '' ? OUTCOMES[outcome] : `returned ${result}`;
 }
 
-const limitList = (limits: readonly TimeLimit[]): string =>
-  joinList(limits.map(({ key, value }) => `${key} is ${exactDuration(value)}`));
-
 const en = {
   name: 'Conclusion',
   replies: {
@@ -101,14 +98,18 @@ const en = {
     `${client}’s ${requestText(command)} failed, because ${reason}.`,
   unanswered: (client: NodeId, command: string, obstacle: Obstacle) =>
     `${client}’s ${requestText(command)} got no response from ${which(obstacle)}.`,
-  timedOut: (client: NodeId, command: string, limits: readonly TimeLimit[]) =>
-    `${client}’s ${requestText(command)} timed out: ${limitList(limits)}.`,
-  severalTimedOut: (count: number, limits: readonly TimeLimit[]) =>
-    `${groupedQuantity(count, 'request')} timed out: ${limitList(limits)}.`,
+  timedOut: (client: NodeId, command: string, limits: string) =>
+    `${client}’s ${requestText(command)} timed out: ${limits}.`,
+  severalTimedOut: (count: number, limits: string) => `${groupedQuantity(count, 'request')} timed out: ${limits}.`,
+  namedLimits: (limits: readonly TimeLimit[]) =>
+    joinList(limits.map(({ key, value }) => `${key} is ${exactDuration(value)}`)),
+  limits: (values: readonly number[]) =>
+    `the time ${values.length === 1 ? 'limit is' : 'limits are'} ${joinList(values.map((value) => exactDuration(value)))}`,
   neverReceived: (writes: Writes, obstacle: Obstacle | null) =>
     `${writesDo(writes, 'was', 'were')} never received by ${obstacle === null ? 'any server' : which(obstacle)}`,
   neverAccepted: (writes: Writes, end: DeadEnd | null) =>
     `${writesDo(writes, 'was', 'were')} never accepted${end === null ? ' by any server' : `: ${deadEndText(end)}`}`,
+  writeRefused: (writes: Writes, reason: string) => `${writesDo(writes, 'was', 'were')} refused, because ${reason}`,
   caughtUp: (nodes: Nodes, write: string) => `${does(nodes, 'has', 'have')} caught up after missing ${write}.`,
   caughtUpOnAll: (nodes: Nodes) => `${does(nodes, 'has', 'have')} caught up on missed writes.`,
   writeCounts: (ok: number, failed: number, unknown: number) =>

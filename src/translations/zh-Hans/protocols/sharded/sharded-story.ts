@@ -5,6 +5,7 @@ import { DECISIONS, DONE } from '#translations/zh-Hans/protocols/shared/transact
 import { the } from '#translations/zh-Hans/protocols/shared/transactions/zh-story.ts';
 import { nodeList } from '#translations/zh-Hans/zh-phrases.ts';
 import { list, zh } from '#translations/zh-Hans/zh-text.ts';
+import { ADMIN } from './zh-notes.ts';
 
 const shards = (ids: readonly ShardId[]): string => zh`分片 ${list([...new Set(ids)].toSorted((a, b) => a - b))}`;
 
@@ -56,6 +57,7 @@ export const table = translate<typeof shardedStoryStrings>('shardedStory', {
     route === null
       ? zh`${client} 收到配置 ${config}。`
       : zh`${client} 查到 ${route.key} 在分片 ${route.shard}，该分片${route.isServed ? `由 ${route.group} 提供服务` : `已分给 ${route.group}`}，于是把请求发了过去。`,
+  adminRefusals: ADMIN,
   operationRefused: (command) =>
     [
       ...(/(^|; )check /.test(command) ? ['某个键的值与检查的不符'] : []),

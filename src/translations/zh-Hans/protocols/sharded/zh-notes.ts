@@ -23,7 +23,7 @@ const OBJECTIONS = {
   silence: '有副本组没能及时投票',
 };
 
-const ADMIN: { readonly [why: string]: string } = {
+export const ADMIN: { readonly [why: string]: string } = {
   'no-such-group': '没有这个副本组',
   'already-there': '当前配置已经符合要求',
   'not-there': '这个副本组还没有加入',

@@ -11,15 +11,16 @@ import { narrationStrings } from './strings/en.ts';
 /** Heartbeats are explained if one arrives within this many events. */
 const EVENTS_AHEAD = 60;
 
-export function IdleLine({ since }: { readonly since: number }) {
+/** `since` is the event of the conclusion. It is undefined unless time has run on. */
+export function useIdleHint(since: number | undefined): string | null {
   const { present } = useStrings(narrationStrings);
   const view = useView();
   const heartbeats = useReading()?.voice.roundTable?.heartbeats;
   const branch = useLabState((state) => state.branch);
-  const packets = useMemo(() => packetsAfter(branch, since), [branch, since]);
+  const packets = useMemo(() => (since === undefined ? [] : packetsAfter(branch, since)), [branch, since]);
   const isBeating = packets?.some((packet) => lookOfMessage(view, packet).kind === 'heartbeat');
-  const text = packets === null ? present.silence : isBeating && heartbeats;
-  return text && <p data-line="hint">{text}</p>;
+  if (packets === null) return present.silence;
+  return isBeating ? (heartbeats ?? null) : null;
 }
 
 /** The next messages to arrive, or null if no event follows at all. */
