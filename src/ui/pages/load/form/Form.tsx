@@ -6,7 +6,7 @@ import { changeSetup, loadPage, runTest } from '#app/tool-pages/load/load-store.
 import { formValues, isCopy, isUnchangedExperiment, titleOf, type LoadTest } from '#app/tool-pages/load/load-test.ts';
 import { withoutFullStop } from '#base/prose.ts';
 import type { SettingGroup } from '#model/load-form.ts';
-import type { Plain } from '#model/protocol.ts';
+import type { Plain, Setting } from '#model/protocol.ts';
 import { sentenceIn } from '#model/sentence.ts';
 import { runTitle } from '#ui/pages/load/results/Variants.tsx';
 import { loadPageStrings } from '#ui/pages/load/strings/en.ts';
@@ -187,12 +187,19 @@ interface FieldsProps {
   readonly below: NotesBelow;
 }
 
+/** The form shows a product's default itself, so it does not offer the option that stands for it. */
+function findSetting({ protocol }: LoadTest['plugin'], key: string, value: Plain): Setting {
+  const setting = protocol.settings.find((one) => one.key === key)!;
+  if (setting.kind !== 'choice' || value === 'default') return setting;
+  return { ...setting, options: setting.options.filter((option) => option !== 'default') };
+}
+
 function Fields({ keys, test: { plugin }, values, wrong, below }: FieldsProps & { readonly keys: readonly string[] }) {
   return keys.map((key) => (
     <Fragment key={key}>
       <SettingField
         plugin={plugin}
-        setting={plugin.protocol.settings.find((setting) => setting.key === key)!}
+        setting={findSetting(plugin, key, values.get(key)!)}
         value={values.get(key)!}
         isWrong={key === wrong}
       />
