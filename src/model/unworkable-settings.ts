@@ -9,8 +9,10 @@ export type UnworkableSetting = { readonly setting: string } & (
   | { readonly kind: 'timeout'; readonly wait: Millis; readonly roundTrip: Millis }
 );
 
-/** By a setting's key, whether it has an effect together with the other settings. */
-export type SettingConditions = { readonly [key: string]: (config: Scenario['config']) => boolean };
+/** By a setting's key, whether it has an effect together with the other settings, and with the servers if they are known. */
+export type SettingConditions = {
+  readonly [key: string]: (config: Scenario['config'], servers?: Scenario['servers']) => boolean;
+};
 
 /** The value that the servers use for a setting. It may differ from the one that was asked for. */
 export interface ValueInForce {

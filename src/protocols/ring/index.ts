@@ -23,7 +23,7 @@ import { TIMERS } from './node/state.ts';
 import { ringFounders } from './scenarios/founders.ts';
 import { ringView } from './view/view.ts';
 import { ringStrings } from './strings/en.ts';
-import { unworkableSettings, valuesInForce } from './verify/settings.ts';
+import { settingConditions, unworkableSettings, valuesInForce } from './verify/settings.ts';
 import { olderChecks } from './verify/older-checks.ts';
 
 export default definePlugin({
@@ -44,6 +44,7 @@ export default definePlugin({
   ],
   unworkableSettings,
   valuesInForce,
+  settingConditions,
   rules: RING_RULES,
   spec: ringSpec,
   commands: ringCommands,

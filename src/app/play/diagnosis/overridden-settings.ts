@@ -71,17 +71,20 @@ export function describeUnusedSettings(
     ...(presets ? [{ setting: presets.setting, value: presetIn(presets, env.config) }] : []),
   ];
   const replaced = plugin.valuesInForce?.(env) ?? [];
-  return settings.flatMap(({ key, value }) => {
+  return settings.flatMap(({ key, value, overriddenBy }) => {
     // A form may list a setting merely because it was changed, as the import of a configuration file does.
     const base = typed === undefined ? env.config : { ...env.config, [key]: value };
     const applies = (config: Config): boolean =>
       presets === undefined
-        ? (settingConditions?.[key]?.(config) ?? true)
+        ? (settingConditions?.[key]?.(config, env.servers) ?? true)
         : [presets.setting, ...presets.settingsFor(config)].some((one) => one.key === key);
     if (applies(base) || replaced.some((one) => one.key === key)) return [];
     const remedy = others
       .filter(({ setting }) => setting.key !== key)
-      .flatMap(({ setting, value: now }) => optionsOf(setting).map((needed) => ({ key: setting.key, now, needed })))
+      .flatMap(({ setting, value: now }) => {
+        const options = setting.key === overriddenBy ? [setting.value] : optionsOf(setting);
+        return options.map((needed) => ({ key: setting.key, now, needed }));
+      })
       .find((one) => applies({ ...base, [one.key]: one.needed }) && accepts(plugin, scenario, one.key, one.needed));
     const other = remedy && { key: remedy.key, now: String(remedy.now), needed: String(remedy.needed) };
     return [diagnosisStrings[language].unused(key, other ?? null)];

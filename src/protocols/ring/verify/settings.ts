@@ -1,9 +1,22 @@
 import type { Env } from '#model/protocol.ts';
 import type { Scenario } from '#model/trace.ts';
-import { checkTimeout, type UnworkableSetting, type ValueInForce } from '#model/unworkable-settings.ts';
+import {
+  checkTimeout,
+  type SettingConditions,
+  type UnworkableSetting,
+  type ValueInForce,
+} from '#model/unworkable-settings.ts';
 import { ROUNDS } from '#protocols/ring/node/coordinator.ts';
-import { numberSetting } from '#protocols/ring/node/settings.ts';
+import { numberSetting, positionsIn } from '#protocols/ring/node/settings.ts';
 import { splitList } from '#protocols/shared/kit/node/settings.ts';
+
+/** A server that is listed in `positions` has exactly those tokens. */
+export const settingConditions: SettingConditions = {
+  tokens(config, servers = []) {
+    const [listed, count] = [positionsIn({ config, servers }), numberSetting({ config }, 'tokens')];
+    return servers.some((id) => (listed.get(id)?.length ?? count) === count);
+  },
+};
 
 export function unworkableSettings(scenario: Scenario): readonly UnworkableSetting[] {
   const copies = numberSetting(scenario, 'copies');
