@@ -1,9 +1,15 @@
 /** Fits a picture to the available space. It scrolls only if it would otherwise become too small to read. */
 import { useLayoutEffect, useRef, useState, type CSSProperties, type ReactNode } from 'react';
+import { SMALL_WINDOW } from '#app/screen/drawers.ts';
+import { useMedia } from '#ui/shared/hooks/use-media.ts';
 import { useSize } from '#ui/shared/hooks/use-size.ts';
 import { fillScale, firstScale, nextFit, type Fit } from './fit.ts';
 import styles from './Fitted.module.css';
 import { SpreadContext } from './spread.ts';
+import { useRevealedRows } from './use-revealed-rows.ts';
+
+/** In a small window, a picture in a lower frame than this scrolls anyway, so its text keeps its size. */
+const MIN_SHRINKING_PX = 200;
 
 interface Props {
   readonly maxScale: number;
@@ -16,6 +22,9 @@ export function Fitted({ maxScale, subject, children }: Props) {
   const frame = useRef<HTMLDivElement>(null);
   const content = useRef<HTMLDivElement>(null);
   const [fit, setFit] = useState<Fit>({ scale: 1, spread: 0 });
+  const [overflows, setOverflows] = useState(false);
+  const isSmall = useMedia(SMALL_WINDOW);
+  const onScroll = useRevealedRows(frame);
   useLayoutEffect(() => {
     const outer = frame.current!;
     let room = { width: 0, height: 0 };
@@ -31,13 +40,15 @@ export function Fitted({ maxScale, subject, children }: Props) {
     const [outer, inner] = [frame.current!, content.current!];
     return observe(inner, () => {
       const next = nextFit(fit, inner.offsetHeight, outer.offsetHeight);
+      setOverflows(inner.offsetHeight > outer.offsetHeight);
+      if (isSmall && outer.offsetHeight < MIN_SHRINKING_PX && next.scale < fit.scale) return;
       // A restart that is still pending takes precedence.
       if (next !== fit) setFit((latest) => (latest === fit ? next : latest));
     });
-  }, [fit]);
+  }, [fit, isSmall]);
   const { scale, spread } = fit;
   return (
-    <div ref={frame} className={styles.frame} data-fitted>
+    <div ref={frame} className={styles.frame} onScroll={onScroll} tabIndex={overflows ? 0 : undefined} data-fitted>
       <div ref={content}>
         <div
           className={styles.scaled}

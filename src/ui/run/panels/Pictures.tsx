@@ -1,5 +1,5 @@
 /** The subject's pictures, of which one is shown beside the stage. Its title is the menu of the others. */
-import { useEffect, useRef, useState, type RefObject, type SyntheticEvent } from 'react';
+import { useRef, useState, type SyntheticEvent } from 'react';
 import { hasQuestions } from '#app/play/ask/load-inquiry.ts';
 import { panelIdsIn } from '#app/screen/scenario-picture.ts';
 import { askAbout } from '#ui/run/asking.ts';
@@ -16,44 +16,8 @@ import { PictureTools } from './PictureTools.tsx';
 import { PluginPanel } from './PluginPanel.tsx';
 import { isDrawing, MAIN, TERMS, type Picture } from './tabs.ts';
 import { usePictureChoice } from './use-pictures.ts';
+import { useRevealedRows } from './use-revealed-rows.ts';
 import { useStartEditing } from './start/use-start-editing.ts';
-
-/** The margin below the row, in px. */
-const AIR_PX = 10;
-
-/**
- * While the run is paused, keeps the row of the node that just acted in view, unless the user has scrolled elsewhere.
- * It does not scroll during playback. Returns the scroll handler for the scrolling element.
- */
-function useActingRow(scroller: RefObject<HTMLElement | null>): () => void {
-  const { node, cursor, playing } = useLabState(({ branch, cursor, status }) => ({
-    node: branch.moments[cursor]!.node,
-    cursor,
-    playing: status === 'playing',
-  }));
-  /** The scroll position that this hook set, or null if the user has scrolled. */
-  const own = useRef<number | null>(0);
-  useEffect(() => {
-    const view = scroller.current!;
-    if (playing) return;
-    const reveal = (): void => {
-      const name = view.querySelector(`[data-node="${node}"]`);
-      if (name === null || own.current === null) return;
-      const { bottom } = (name.closest('[role="row"], li') ?? name.parentElement!).getBoundingClientRect();
-      const end = bottom - view.getBoundingClientRect().top + view.scrollTop;
-      own.current = Math.max(0, Math.ceil(end + AIR_PX - view.clientHeight));
-      view.scrollTop = own.current;
-    };
-    // Also reveal the row when the panel loads or is resized.
-    const observer = new ResizeObserver(reveal);
-    for (const element of [view, ...view.children]) observer.observe(element);
-    return () => observer.disconnect();
-  }, [scroller, node, cursor, playing]);
-  return () => {
-    const { scrollTop } = scroller.current!;
-    if (own.current === null || Math.abs(scrollTop - own.current) > 1) own.current = scrollTop === 0 ? 0 : null;
-  };
-}
 
 const PresetBar = lazyPart(async () => (await import('./rules/PresetPicker.tsx')).PresetBar);
 const StartEditor = lazyPart(async () => (await import('./start/StartEditor.tsx')).StartEditor);
@@ -167,7 +131,10 @@ function Shown({ picture, isMain, explained }: PictureProps) {
 function Scrolling({ picture, explained }: { readonly picture: Picture; readonly explained: boolean }) {
   const { id, title, panels } = picture;
   const scroller = useRef<HTMLDivElement>(null);
-  const onScroll = useActingRow(scroller);
+  const actingNode = useLabState(({ branch, cursor, status }) =>
+    status === 'playing' ? null : branch.moments[cursor]!.node,
+  );
+  const onScroll = useRevealedRows(scroller, actingNode);
   return (
     <div ref={scroller} className={styles.scroller} onScroll={onScroll} role="group" aria-label={title} tabIndex={0}>
       {panels.map((panel, index) => (

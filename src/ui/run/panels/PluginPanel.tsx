@@ -88,7 +88,7 @@ function Kind({ panel, explained, isMain }: Required<Omit<Props, 'titled'>>) {
     case 'log-ruler':
       return <LogRuler panel={panel} explained={explained} />;
     case 'charts':
-      return <Charts panel={panel} />;
+      return <Charts panel={panel} isPanel />;
     case 'copies':
       return <Copies panel={panel} />;
     case 'chunks':

@@ -18,6 +18,8 @@ interface PlotProps {
   readonly data: TimeCharts;
   readonly width: number;
   readonly plotHeight: number;
+  /** A low frame scrolls to a plot that has a weight. */
+  readonly weight?: number | undefined;
 }
 
 type FigureProps = PlotProps & { readonly column: number | null };
@@ -70,7 +72,7 @@ export function Caption({ chart, width, column, title }: FigureProps & { readonl
 }
 
 /** Memoised, so that moving the cursor does not redraw the plot. */
-export const Plot = memo(function Plot({ chart, data, width, plotHeight }: PlotProps) {
+export const Plot = memo(function Plot({ chart, data, width, plotHeight, weight }: PlotProps) {
   const strings = useStrings(chartStrings);
   const hatch = useId();
   const { from, to, step, marks, bands = [], warmUp = from } = data;
@@ -79,7 +81,7 @@ export const Plot = memo(function Plot({ chart, data, width, plotHeight }: PlotP
   const xAt = (at: number): number => x((at - from) / step);
   const height = chart.type === 'rows' ? rowsHeight(chart) : plotHeight;
   return (
-    <svg width={width} height={height} role="img" aria-label={summarise(chart, data, strings)}>
+    <svg width={width} height={height} role="img" aria-label={summarise(chart, data, strings)} data-weight={weight}>
       {bands.map((band, index) => (
         <rect
           key={index}

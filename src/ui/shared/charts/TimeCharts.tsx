@@ -23,9 +23,11 @@ interface Props {
   readonly data: Data;
   readonly plotHeight: number;
   readonly action: Action;
+  /** A low frame scrolls to the first chart. */
+  readonly revealsFirst?: boolean;
 }
 
-export function TimeCharts({ data: given, plotHeight, action }: Props) {
+export function TimeCharts({ data: given, plotHeight, action, revealsFirst }: Props) {
   const ref = useRef<HTMLDivElement>(null);
   const width = useSize(ref)?.width ?? 0;
   const [wanted, setColumn] = useState<number | null>(null);
@@ -39,12 +41,16 @@ export function TimeCharts({ data: given, plotHeight, action }: Props) {
     if (pointerType === 'mouse') setColumn(null);
   };
   return (
-    <div ref={ref} className={styles.charts} onPointerLeave={leave}>
+    <div ref={ref} className={styles.charts} onPointerLeave={leave} data-rows={revealsFirst || undefined}>
       {width > 0 && (
         <>
           <Marks data={data} x={x} width={width} />
-          {data.charts.map((chart) => (
-            <Figure key={chart.title} chart={chart} data={data} width={width} plotHeight={plotHeight} column={column} />
+          {data.charts.map((chart, index) => (
+            <Figure
+              key={chart.title}
+              {...{ chart, data, width, plotHeight, column }}
+              weight={revealsFirst && index === 0 ? 1 : undefined}
+            />
           ))}
           <Cursor {...{ data, x, column, setColumn, action }} />
           <TimeAxis data={data} x={x} width={width} column={column} action={action} />
@@ -160,7 +166,7 @@ function TimeAxis({ data, x, width, column, action }: CursorProps & { readonly w
   const strings = useStrings(chartStrings);
   const at = column === null ? null : data.from + column * data.step;
   return (
-    <div className={styles.axis}>
+    <div className={styles.axis} data-pinned="bottom">
       <Ticks x={x} width={width} />
       {at !== null && (
         <button

@@ -7,7 +7,14 @@ import { useLab, useStrings } from '#ui/shared/use-lab.ts';
 
 const PLOT_HEIGHT_PX = 72;
 
-export function Charts({ panel, height = PLOT_HEIGHT_PX }: { readonly panel: Data; readonly height?: number }) {
+interface Props {
+  readonly panel: Data;
+  readonly height?: number;
+  /** The charts are a panel of their own, and not the foot of another one. */
+  readonly isPanel?: boolean;
+}
+
+export function Charts({ panel, height = PLOT_HEIGHT_PX, isPanel = false }: Props) {
   const lab = useLab();
   const { goTo } = useStrings(chartStrings);
   const open = async (at: number): Promise<void> => {
@@ -17,5 +24,12 @@ export function Charts({ panel, height = PLOT_HEIGHT_PX }: { readonly panel: Dat
     const { openSecond } = await import('#app/tool-pages/load/open-second.ts');
     await openSecond(lab, plugin, { scenario, duration: origin.duration }, at);
   };
-  return <TimeCharts data={panel} plotHeight={height} action={{ label: goTo, open: (at) => void open(at) }} />;
+  return (
+    <TimeCharts
+      data={panel}
+      plotHeight={height}
+      revealsFirst={isPanel}
+      action={{ label: goTo, open: (at) => void open(at) }}
+    />
+  );
 }

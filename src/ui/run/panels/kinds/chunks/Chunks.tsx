@@ -1,10 +1,11 @@
 /** Draws the files of a store as rows of chunks, and below them the racks with each server's copies. */
 import { Upload } from 'lucide-react';
 import type { CSSProperties } from 'react';
-import type { ChunksPanel, FileRow, Rack, ShownChunk } from '#model/chunks-panel.ts';
+import type { ChunksPanel, FileRow, Rack, RackServer, ShownChunk } from '#model/chunks-panel.ts';
 import { SeverityIcon, Summary } from '#ui/run/panels/kinds/parts/Lines.tsx';
 import { NodeName } from '#ui/run/panels/kinds/parts/NodeName.tsx';
 import parts from '#ui/run/panels/kinds/parts/parts.module.css';
+import { useRowWeights, type RowContent } from '#ui/run/panels/kinds/parts/row-weights.ts';
 import { chunkFill } from '#ui/shared/theme/chunk-colours.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { LaterTip } from '#ui/shared/tips/LaterTip.tsx';
@@ -14,10 +15,34 @@ import { ActionMenu } from './ActionMenu.tsx';
 import styles from './Chunks.module.css';
 import { chunksStrings } from './strings/en.ts';
 
+const isDamaged = ({ state }: ShownChunk): boolean => state === 'corrupt' || state === 'missing';
+
+/** The servers follow the files. */
+function describeRows({ files, racks }: ChunksPanel): readonly RowContent[] {
+  return [
+    ...files.map(({ name, detail, status, chunks }) => ({
+      name,
+      items: [detail, status, ...chunks],
+      damage: status.mood === 'bad' ? [status] : [],
+      isBusy: true,
+    })),
+    ...racks.flatMap(({ servers }) =>
+      servers.map(({ node, remark, copies }) => ({
+        name: node,
+        items: [remark, copies],
+        damage: copies.filter(isDamaged),
+      })),
+    ),
+  ];
+}
+
 export function Chunks({ panel, explained }: { readonly panel: ChunksPanel; readonly explained: boolean }) {
   const { summary, metadata, uploads, files, racks, figures } = panel;
   const strings = useStrings(chunksStrings);
   const tip = useTip();
+  const weights = useRowWeights(panel, describeRows);
+  const servers = racks.flatMap((rack) => rack.servers);
+  const weightOf = (server: RackServer) => weights[files.length + servers.indexOf(server)];
   const pointed = tip.mark?.getAttribute('data-digest') ?? null;
   const scale = Math.max(1, ...files.map(({ chunks }) => chunks.reduce((sum, { bytes }) => sum + bytes, 0)));
   const used = [...files.flatMap(({ chunks }) => chunks), ...racks.flatMap(copiesIn)].map(({ state }) => state);
@@ -25,7 +50,7 @@ export function Chunks({ panel, explained }: { readonly panel: ChunksPanel; read
     ([state]) => explained || (state !== 'stored' && used.some((other) => other === state)),
   );
   return (
-    <div className={styles.panel} {...tip.handlers} data-facts>
+    <div className={styles.panel} {...tip.handlers} data-facts data-rows>
       <Summary statement={summary} />
       <div className={styles.head}>
         <span>{strings.metadata}</span>
@@ -48,12 +73,12 @@ export function Chunks({ panel, explained }: { readonly panel: ChunksPanel; read
       {files.length === 0 && <p className={styles.noFiles}>{strings.noFiles}</p>}
       <ul className={styles.files} aria-label={strings.files}>
         {files.map((file, at) => (
-          <File key={at} file={file} scale={scale} pointed={pointed} />
+          <File key={at} file={file} scale={scale} pointed={pointed} weight={weights[at]} />
         ))}
       </ul>
       <div className={styles.racks}>
         {racks.map((rack) => (
-          <RackBox key={rack.title} rack={rack} pointed={pointed} />
+          <RackBox key={rack.title} rack={rack} pointed={pointed} weightOf={weightOf} />
         ))}
       </div>
       <div className={styles.legend}>
@@ -79,12 +104,18 @@ interface Pointing {
   readonly pointed: string | null;
 }
 
-/** `scale` is the number of bytes that the whole width represents. */
-function File({ file, scale, pointed }: Pointing & { readonly file: FileRow; readonly scale: number }) {
+interface FileProps extends Pointing {
+  readonly file: FileRow;
+  /** The number of bytes that the whole width represents. */
+  readonly scale: number;
+  readonly weight: number | undefined;
+}
+
+function File({ file, scale, pointed, weight }: FileProps) {
   const { name, detail, status, chunks, actions } = file;
   const strings = useStrings(chunksStrings);
   return (
-    <li className={styles.file}>
+    <li className={styles.file} data-weight={weight}>
       <ActionMenu className={styles.name} actions={actions}>
         <code>{name}</code>
       </ActionMenu>
@@ -102,7 +133,12 @@ function File({ file, scale, pointed }: Pointing & { readonly file: FileRow; rea
   );
 }
 
-function RackBox({ rack: { title, servers, actions }, pointed }: Pointing & { readonly rack: Rack }) {
+interface RackProps extends Pointing {
+  readonly rack: Rack;
+  readonly weightOf: (server: RackServer) => number | undefined;
+}
+
+function RackBox({ rack: { title, servers, actions }, pointed, weightOf }: RackProps) {
   return (
     <div className={styles.rack} role="group" aria-label={title} data-down={servers.every(({ isDown }) => isDown)}>
       <ActionMenu className={styles.name} actions={actions}>
@@ -115,6 +151,7 @@ function RackBox({ rack: { title, servers, actions }, pointed }: Pointing & { re
           role="group"
           aria-label={server.node}
           data-down={server.isDown}
+          data-weight={weightOf(server)}
         >
           <div>
             <ActionMenu className={styles.name} actions={server.actions}>

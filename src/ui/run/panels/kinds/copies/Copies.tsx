@@ -2,19 +2,34 @@
 import type { CopiesHeading, CopiesPanel, Losses, ShownCopy } from '#model/copies-panel.ts';
 import { Empty, Lines } from '#ui/run/panels/kinds/parts/Lines.tsx';
 import { NodeName } from '#ui/run/panels/kinds/parts/NodeName.tsx';
+import { useRowWeights, type RowContent } from '#ui/run/panels/kinds/parts/row-weights.ts';
 import { GlossaryLabel } from '#ui/shared/glossary/GlossaryLabel.tsx';
 import { paletteColour } from '#app/plugins/epoch-colours.ts';
 import styles from './Copies.module.css';
 
+/** The boxes of losses follow the rows of the table. */
+function describeRows({ rows, losses }: CopiesPanel): readonly RowContent[] {
+  return [
+    ...rows.map(({ key, kind, copies }) => ({
+      name: `${key} ${kind}`,
+      items: [copies.map((copy) => copy?.values)],
+      damage: [],
+      isBusy: copies.some((copy) => copy?.lag != null),
+    })),
+    ...losses.map(({ title, items }) => ({ name: title, items: [], damage: items.map(({ label }) => label) })),
+  ];
+}
+
 export function Copies({ panel }: { readonly panel: CopiesPanel }) {
   const { title, lines, corner, servers, rows, losses, empty } = panel;
+  const weights = useRowWeights(panel, describeRows);
   if (rows.length === 0) return <Empty text={empty} />;
   return (
-    <div className={styles.copies} data-facts>
+    <div className={styles.copies} data-facts data-rows>
       <Lines lines={lines} />
       <div className={styles.scroller}>
         <table aria-label={title} style={{ minWidth: 70 + 84 * servers.length }}>
-          <thead>
+          <thead data-pinned="top">
             <tr>
               <th scope="col">{corner}</th>
               {servers.map((heading, index) => (
@@ -23,8 +38,8 @@ export function Copies({ panel }: { readonly panel: CopiesPanel }) {
             </tr>
           </thead>
           <tbody>
-            {rows.map(({ key, kind, copies }) => (
-              <tr key={`${key} ${kind}`}>
+            {rows.map(({ key, kind, copies }, row) => (
+              <tr key={`${key} ${kind}`} data-weight={weights[row]}>
                 <th scope="row">
                   {key}
                   <span className={styles.detail}>
@@ -39,7 +54,9 @@ export function Copies({ panel }: { readonly panel: CopiesPanel }) {
           </tbody>
         </table>
       </div>
-      {losses.map((lost, index) => lost.items.length > 0 && <Lost key={index} {...lost} />)}
+      {losses.map(
+        (lost, index) => lost.items.length > 0 && <Lost key={index} {...lost} weight={weights[rows.length + index]} />,
+      )}
     </div>
   );
 }
@@ -61,9 +78,9 @@ function Heading({ heading }: { readonly heading: CopiesHeading }) {
   );
 }
 
-function Lost({ title, items }: Losses) {
+function Lost({ title, items, weight }: Losses & { readonly weight: number | undefined }) {
   return (
-    <div className={styles.lost} data-conclusion>
+    <div className={styles.lost} data-weight={weight} data-conclusion>
       <strong>{title}</strong>
       <ul aria-label={title}>
         {items.map(({ label, text }) => (

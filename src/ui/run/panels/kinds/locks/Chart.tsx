@@ -5,6 +5,7 @@ import { displayWidth } from '#base/display-width.ts';
 import type { LockBar, LockLane, LockMark } from '#model/lock-chart.ts';
 import type { LockPanel } from '#model/panels.ts';
 import { Key } from '#ui/run/panels/kinds/parts/Key.tsx';
+import { useRowWeights, type RowContent } from '#ui/run/panels/kinds/parts/row-weights.ts';
 import { kindStrings } from '#ui/run/panels/kinds/strings/en.ts';
 import { useTextScale } from '#ui/run/panels/spread.ts';
 import { useSize } from '#ui/shared/hooks/use-size.ts';
@@ -21,7 +22,36 @@ const [FIGURE, LETTER, DIGIT, MARK] = [80, 6.2, 7.2, 20];
 /** `width` is the width of the bar area in px. */
 type Frame = Shown & { readonly width: number };
 
-export function Chart({ panel: { title, window, lanes, conflicts } }: { readonly panel: LockPanel }) {
+/** Renewals and KeepAlives are routine, so they do not count as changes. */
+function describeLanes({ lanes, conflicts }: LockPanel): readonly RowContent[] {
+  return lanes.map(({ node, rows, outages }) => {
+    const bars = [...rows.flatMap((row) => row.bars), ...outages].filter(({ kind }) => kind !== 'margin');
+    const marks = rows.flatMap((row) => row.marks).filter(({ kind }) => kind !== 'renewed');
+    const items = [...bars.map(({ kind, from, to }) => ({ kind, from, isOpen: to === null })), ...marks];
+    const isInvolved = ({ from }: LockBar): boolean =>
+      bars.some((bar) => bar.kind === 'believed' && bar.from <= from && from < (bar.to ?? Infinity));
+    const damage = [
+      ...items.filter(({ kind }) => kind === 'stale' || kind === 'refused' || kind === 'harmful'),
+      ...conflicts.filter(isInvolved).map(({ from }) => from),
+    ];
+    const isBusy =
+      marks.length > 0 || bars.some(({ kind, to }) => to === null && (kind === 'granted' || kind === 'waiting'));
+    const isOngoing = bars.some(({ kind, to }) => kind === 'stale' && to === null);
+    return { name: node ?? rows[0]!.label, items, damage, isOngoing, isBusy };
+  });
+}
+
+/** The weights are computed here, because the drawing is rendered in every frame. */
+export function Chart({ panel }: { readonly panel: LockPanel }) {
+  return <Drawing panel={panel} weights={useRowWeights(panel, describeLanes)} />;
+}
+
+interface DrawingProps {
+  readonly panel: LockPanel;
+  readonly weights: readonly (number | undefined)[];
+}
+
+function Drawing({ panel: { title, window, lanes, conflicts }, weights }: DrawingProps) {
   const { duration } = useStrings(measureStrings);
   const area = useRef<HTMLDivElement>(null);
   const frame = {
@@ -50,19 +80,26 @@ export function Chart({ panel: { title, window, lanes, conflicts } }: { readonly
         ))}
       </div>
       {lanes.map((lane, index) => (
-        <Lane key={index} lane={lane} frame={frame} />
+        <Lane key={index} lane={lane} frame={frame} weight={weights[index]} />
       ))}
       <div className={styles.area}>{now <= 100 && <span className={styles.now} style={{ left: `${now}%` }} />}</div>
     </figure>
   );
 }
 
-function Lane({ lane: { node, rows, outages }, frame }: { readonly lane: LockLane; readonly frame: Frame }) {
+interface LaneProps {
+  readonly lane: LockLane;
+  readonly frame: Frame;
+  readonly weight: number | undefined;
+}
+
+function Lane({ lane: { node, rows, outages }, frame, weight }: LaneProps) {
   const lab = useLab();
   return (
     <div
       className={styles.lane}
       style={{ '--rows': rows.length } as CSSProperties}
+      data-weight={weight}
       data-single={rows.length === 1}
       data-outages={outages.length > 0}
     >

@@ -71,7 +71,7 @@ export function SentenceAndBars({
   const { legend } = useStrings(kindStrings);
   const other = useOtherPanel(panel);
   return (
-    <div className={styles.picture} data-facts>
+    <div className={styles.picture} data-facts data-rows>
       {other === undefined && <Summary statement={panel.summary} />}
       {panel.queuesFirst && <Queues panel={panel} />}
       {other === undefined ? <Chart panel={panel} /> : <ComparedChart panel={panel} other={other} />}

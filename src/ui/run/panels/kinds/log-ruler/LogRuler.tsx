@@ -8,6 +8,7 @@ import { valueInPageNotation } from '#app/plugins/page-notation.ts';
 import { Key } from '#ui/run/panels/kinds/parts/Key.tsx';
 import { Lines, Summary } from '#ui/run/panels/kinds/parts/Lines.tsx';
 import { NodeName } from '#ui/run/panels/kinds/parts/NodeName.tsx';
+import { useRowWeights, type RowContent } from '#ui/run/panels/kinds/parts/row-weights.ts';
 import { useGridCursor } from '#ui/run/panels/logs/use-grid-cursor.ts';
 import { useSize } from '#ui/shared/hooks/use-size.ts';
 import { epochColour } from '#app/plugins/epoch-colours.ts';
@@ -29,6 +30,17 @@ const STAGE_ICONS = { received: ArrowDownToLine, synced: HardDrive, applied: Pla
 
 const hasStages = (rows: readonly Row[]): boolean => rows.some(({ progress }) => progress !== null);
 
+function describeRows({ rows }: LogRulerPanel): readonly RowContent[] {
+  return rows.map(({ owner, entries, progress }) => ({
+    name: typeof owner === 'string' ? owner : owner.node,
+    items: [owner, progress, entries.at(-1)],
+    damage: entries
+      .filter(({ fate }) => fate === 'lost' || fate === 'missing' || fate === 'divergent')
+      .map(({ index }) => index),
+    isBusy: entries.some(({ fate }) => fate !== null),
+  }));
+}
+
 /** `explained` shows the legend. */
 export function LogRuler({ panel, explained }: { readonly panel: LogRulerPanel; readonly explained: boolean }) {
   const { title, summary, rows, lines, target } = panel;
@@ -44,8 +56,9 @@ export function LogRuler({ panel, explained }: { readonly panel: LogRulerPanel; 
     () => undefined,
   );
   const tip = useTip();
+  const weights = useRowWeights(panel, describeRows);
   return (
-    <div className={styles.panel} data-plain={isPlain || undefined} data-facts>
+    <div className={styles.panel} data-plain={isPlain || undefined} data-facts data-rows>
       {!isPlain && <Summary statement={summary} />}
       <div
         ref={grid}
@@ -68,6 +81,7 @@ export function LogRuler({ panel, explained }: { readonly panel: LogRulerPanel; 
           <LogRow
             key={place}
             {...{ row, place, columns }}
+            weight={weights[place]}
             tabStop={place === Math.min(cursor.row, last.row) ? Math.min(cursor.column, last.column) : null}
           />
         ))}
@@ -119,11 +133,12 @@ interface RowProps {
   readonly row: Row;
   readonly place: number;
   readonly columns: readonly Column[];
+  readonly weight: number | undefined;
   /** The column whose cell is the grid's tab stop, if it is in this row. */
   readonly tabStop: number | null;
 }
 
-function LogRow({ row, place, columns, tabStop }: RowProps) {
+function LogRow({ row, place, columns, weight, tabStop }: RowProps) {
   const strings = useStrings(logRulerStrings);
   const describe = useDescription(row);
   const { owner, status, snapshot, progress } = row;
@@ -131,6 +146,7 @@ function LogRow({ row, place, columns, tabStop }: RowProps) {
     <div
       role="row"
       className={styles.row}
+      data-weight={weight}
       data-down={(typeof owner !== 'string' && owner.tone === 'down') || undefined}
     >
       <div role="rowheader" className={styles.name}>

@@ -5,6 +5,7 @@ import { Charts } from '#ui/run/panels/kinds/charts/Charts.tsx';
 import { Lines } from '#ui/run/panels/kinds/parts/Lines.tsx';
 import parts from '#ui/run/panels/kinds/parts/parts.module.css';
 import { Key } from '#ui/run/panels/kinds/parts/Key.tsx';
+import { useRowWeights, type RowContent } from '#ui/run/panels/kinds/parts/row-weights.ts';
 import { useSpread } from '#ui/run/panels/spread.ts';
 import { useSize } from '#ui/shared/hooks/use-size.ts';
 import { paletteColour, serverTone } from '#app/plugins/epoch-colours.ts';
@@ -20,6 +21,15 @@ const PLOT_PX = { compact: 48, gain: 44 };
 
 const colourOf = (row: number) => ({ '--server': paletteColour(serverTone(row)) }) as CSSProperties;
 
+function describeRows({ rows }: QueuesPanel): readonly RowContent[] {
+  return rows.map(({ node, status, tags, length, received }) => ({
+    name: node,
+    items: [{ length, received }, ...tags],
+    damage: [...(status === 'up' ? [] : [status]), ...tags.filter(({ mood }) => mood === 'bad')],
+    isBusy: length > 0,
+  }));
+}
+
 export function Queues({ panel, explained }: { readonly panel: QueuesPanel; readonly explained: boolean }) {
   const { title, summary, rows, picks, charts } = panel;
   const strings = useStrings(queuesStrings);
@@ -27,9 +37,10 @@ export function Queues({ panel, explained }: { readonly panel: QueuesPanel; read
   const column = useRef<HTMLSpanElement>(null);
   const width = useSize(column)?.width ?? 0;
   const plotHeight = PLOT_PX.compact + PLOT_PX.gain * useSpread();
+  const weights = useRowWeights(panel, describeRows);
   const most = Math.max(1, ...rows.map(({ received }) => received));
   return (
-    <div className={styles.panel} {...tip.handlers}>
+    <div className={styles.panel} {...tip.handlers} data-rows>
       <div className={styles.summary} data-conclusion>
         <Lines lines={[summary]} />
       </div>
@@ -42,7 +53,7 @@ export function Queues({ panel, explained }: { readonly panel: QueuesPanel; read
         </div>
         <ul aria-label={title}>
           {rows.map((row, index) => (
-            <Row key={row.node} row={row} index={index} width={width} most={most} />
+            <Row key={row.node} row={row} index={index} width={width} most={most} weight={weights[index]} />
           ))}
         </ul>
       </div>
@@ -79,9 +90,10 @@ interface RowProps {
   readonly width: number;
   /** The largest number of requests that any server has received. */
   readonly most: number;
+  readonly weight: number | undefined;
 }
 
-function Row({ row, index, width, most }: RowProps) {
+function Row({ row, index, width, most, weight }: RowProps) {
   const lab = useLab();
   const strings = useStrings(queuesStrings);
   const { node, label, status, tags, working, waiting, length, received, text } = row;
@@ -89,7 +101,7 @@ function Row({ row, index, width, most }: RowProps) {
   const fitsAll = length * block <= width && waiting.length === length;
   const shown = fitsAll ? waiting : waiting.slice(0, Math.max(0, Math.floor((width - COUNT) / block)));
   return (
-    <li className={styles.row} data-status={status} style={colourOf(index)} aria-label={text}>
+    <li className={styles.row} data-status={status} data-weight={weight} style={colourOf(index)} aria-label={text}>
       <button type="button" className={styles.name} onClick={() => lab.select({ type: 'node', node })}>
         <b aria-hidden>{index + 1}</b>
         <span>{label}</span>

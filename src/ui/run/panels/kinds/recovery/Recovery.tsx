@@ -5,6 +5,7 @@ import { displayWidth } from '#base/display-width.ts';
 import type { RecoveryPanel } from '#model/panels.ts';
 import type { RecoveryItem } from '#model/recovery-chart.ts';
 import { Summary } from '#ui/run/panels/kinds/parts/Lines.tsx';
+import { useRowWeights, type RowContent } from '#ui/run/panels/kinds/parts/row-weights.ts';
 import { kindStrings } from '#ui/run/panels/kinds/strings/en.ts';
 import { measureStrings } from '#ui/shared/format/strings/en.ts';
 import { GlossaryLabel } from '#ui/shared/glossary/GlossaryLabel.tsx';
@@ -28,7 +29,7 @@ export function Recovery({ panel, explained }: { readonly panel: RecoveryPanel; 
   const { legend } = useStrings(kindStrings);
   const tip = useTip();
   return (
-    <div className={styles.panel} {...tip.handlers} data-facts>
+    <div className={styles.panel} {...tip.handlers} data-facts data-rows>
       <Summary statement={panel.summary} />
       <Chart panel={panel} />
       <dl className={styles.figures} data-conclusion>
@@ -56,7 +57,18 @@ export function Recovery({ panel, explained }: { readonly panel: RecoveryPanel; 
   );
 }
 
-function Chart({ panel: { title, from, to, rows, lines } }: { readonly panel: RecoveryPanel }) {
+const DAMAGE: ReadonlySet<RecoveryItem['kind']> = new Set(['lost', 'loss', 'missing', 'mistake']);
+
+function describeRows({ rows }: RecoveryPanel): readonly RowContent[] {
+  return rows.map(({ label, items: drawn }) => {
+    const items = drawn.map(({ kind, from }) => ({ kind, from }));
+    return { name: label, items, damage: items.filter(({ kind }) => DAMAGE.has(kind)) };
+  });
+}
+
+function Chart({ panel }: { readonly panel: RecoveryPanel }) {
+  const { title, from, to, rows, lines } = panel;
+  const weights = useRowWeights(panel, describeRows);
   const { duration } = useStrings(measureStrings);
   const area = useRef<HTMLDivElement>(null);
   const width = useSize(area)?.width ?? 300;
@@ -72,7 +84,7 @@ function Chart({ panel: { title, from, to, rows, lines } }: { readonly panel: Re
         ))}
       </div>
       {rows.map(({ label, continues, items }, row) => (
-        <div key={row} className={styles.row} data-continues={continues}>
+        <div key={row} className={styles.row} data-continues={continues} data-weight={weights[row]}>
           <span className={styles.name}>{label}</span>
           <div className={styles.track}>
             {items.map((item, index) => (

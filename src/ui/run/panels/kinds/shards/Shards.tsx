@@ -1,9 +1,11 @@
 /** Draws shards as rows and groups as columns, with an arrow for each move and a last row for a transaction. */
 import { Lock } from 'lucide-react';
-import { useEffect, useRef, type CSSProperties } from 'react';
+import { useRef, type CSSProperties } from 'react';
 import { epochColour } from '#app/plugins/epoch-colours.ts';
 import type { ShardCell, ShardGroup, ShardRow, ShardsPanel } from '#model/shards-panel.ts';
 import { Empty } from '#ui/run/panels/kinds/parts/Lines.tsx';
+import { useRowWeights, type RowContent } from '#ui/run/panels/kinds/parts/row-weights.ts';
+import { useRevealedRows } from '#ui/run/panels/use-revealed-rows.ts';
 import { useSize } from '#ui/shared/hooks/use-size.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { useLab } from '#ui/shared/use-lab.ts';
@@ -20,25 +22,41 @@ export function Shards({ panel, isMain }: { readonly panel: ShardsPanel; readonl
   const size = useSize(frame);
   const layout = size && layoutGrid(panel, { ...size, height: isMain ? size.height : USUAL_HEIGHT_PX });
   const isEmpty = panel.rows.length === 0;
-  const first = layout?.panel.rows.find(isActive);
-  // A new remark can make the row taller.
-  const active = first && [first.label, ...first.cells.map((cell) => cell?.remark?.text)].join();
-  useEffect(() => {
-    const view = frame.current!;
-    const row = view.querySelector<HTMLElement>('[data-active]');
-    if (row !== null) view.scrollTop = row.offsetTop - view.querySelector('[role=row]')!.clientHeight;
-  }, [active]);
+  const onScroll = useRevealedRows(frame);
   return (
-    <div ref={frame} className={styles.frame} role="group" aria-label={panel.title} tabIndex={0} data-facts>
-      {isEmpty && <Empty text={panel.empty} />}
-      {!isEmpty && layout && <Table layout={layout} />}
+    <div
+      ref={frame}
+      className={styles.frame}
+      role="group"
+      aria-label={panel.title}
+      tabIndex={0}
+      onScroll={onScroll}
+      data-facts
+    >
+      <div>{isEmpty ? <Empty text={panel.empty} /> : layout && <Table layout={layout} />}</div>
     </div>
   );
+}
+
+/** The transaction's row comes last. Empty cells are left out, because a low grid omits unused columns. */
+function describeRows({ rows, transaction }: ShardsPanel): readonly RowContent[] {
+  return [
+    ...rows.map((row) => ({
+      name: row.label,
+      items: row.cells.filter((cell) => cell !== null),
+      damage: row.cells.flatMap((cell) => (cell?.remark?.mood === 'bad' ? [cell.remark] : [])),
+      isBusy: isActive(row),
+    })),
+    { name: '', items: transaction?.parts.filter((part) => part !== null) ?? [], damage: [] },
+  ];
 }
 
 function Table({ layout }: { readonly layout: GridLayout }) {
   const { panel, labelWidth, cell, gap, fontSize, isLow } = layout;
   const { title, groups, rows, transaction } = panel;
+  const weights = useRowWeights(panel, describeRows);
+  // An open or failed transaction stays in view while the shards scroll.
+  const isPinned = transaction?.parts.some((part) => part?.mood === 'warn' || part?.mood === 'bad');
   const sizes = {
     '--label': `${labelWidth - gap.width}px`,
     '--columns': groups.length,
@@ -49,7 +67,7 @@ function Table({ layout }: { readonly layout: GridLayout }) {
   };
   return (
     <div className={styles.table} style={sizes} role="table" aria-label={title} data-low={isLow || undefined}>
-      <div className={styles.head} role="row">
+      <div className={styles.head} role="row" data-pinned="top">
         <span role="columnheader">
           <span className={controls.hidden}>{title}</span>
         </span>
@@ -57,8 +75,8 @@ function Table({ layout }: { readonly layout: GridLayout }) {
           <Heading key={group.label} group={group} layout={layout} />
         ))}
       </div>
-      {rows.map((row) => (
-        <div key={row.label} className={styles.row} role="row" data-active={isActive(row) || undefined}>
+      {rows.map((row, index) => (
+        <div key={row.label} className={styles.row} role="row" data-weight={weights[index]}>
           <span role="rowheader">{row.label}</span>
           {row.cells.map((shown, column) => (
             <Cell key={column} cell={shown} group={groups[column]!} layout={layout} />
@@ -67,7 +85,11 @@ function Table({ layout }: { readonly layout: GridLayout }) {
         </div>
       ))}
       {transaction && (
-        <div className={styles.transaction} role="row">
+        <div
+          className={styles.transaction}
+          role="row"
+          {...(isPinned ? { 'data-pinned': 'bottom' } : { 'data-weight': weights.at(-1) })}
+        >
           <span role="rowheader">
             {transaction.label} <small>{transaction.remark}</small>
           </span>
@@ -87,7 +109,7 @@ function Heading({ group, layout }: { readonly group: ShardGroup; readonly layou
   const lab = useLab();
   const { isLow } = layout;
   const { name, label, node, remark } = group;
-  const config = configTextOf(group, layout, isLow ? name : '');
+  const config = configTextOf(group, layout, isLow ? name : (remark?.text ?? ''));
   return (
     <span role="columnheader" style={colourOf(group)} data-damaged={remark?.mood === 'bad' || undefined}>
       <button type="button" onClick={() => lab.select({ type: 'node', node })}>

@@ -1,0 +1,30 @@
+// Tests that a phone's low picture scrolls to the row that matters, unless the user has scrolled it.
+import type { Locator } from '@playwright/test';
+import { findingsLightAndDark } from './axe.ts';
+import { expect, test, type Lab } from './lab.ts';
+
+test.use({ viewport: { width: 390, height: 664 }, reducedMotion: 'reduce' });
+
+async function goOnUntil(lab: Lab, part: Locator): Promise<void> {
+  while ((await part.count()) === 0) await lab.goOn();
+}
+
+test('a refused write scrolls into view, and then the picture stays where the user puts it', async ({ lab, page }) => {
+  await lab.prefer({ guides: false });
+  await lab.open('#/row-lock/paused-holder');
+  await lab.settles();
+  const refusal = lab.picture.getByText('refused', { exact: true });
+  await goOnUntil(lab, refusal);
+  await expect(refusal).toBeInViewport({ ratio: 0.9 });
+  expect(await findingsLightAndDark(lab, '[data-part=picture]')).toEqual([]);
+
+  const frame = page.locator('[data-fitted]');
+  await frame.hover();
+  await page.mouse.wheel(0, -500);
+  await expect(frame).toHaveJSProperty('scrollTop', 0);
+  await lab.press('ArrowLeft');
+  await expect(refusal).toHaveCount(0);
+  await goOnUntil(lab, refusal);
+  await lab.settles();
+  await expect(frame).toHaveJSProperty('scrollTop', 0);
+});
