@@ -99,7 +99,7 @@ async function* runChecks(lab: Lab, { plugin, preset, situation, control, conclu
     yield ['change back', expectPlace()];
     await undo(lab);
   }
-  // Lasting message loss can cause new rounds for ever.
+  // Lasting message loss can cause new rounds forever.
   if (concludes && !(await stepToConclusion(lab)) && control.kind !== 'network') yield ['conclusion', 'there is none'];
   await undo(lab);
   yield ['undo', expectPlace()];

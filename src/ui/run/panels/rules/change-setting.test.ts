@@ -15,6 +15,7 @@ import { resizeRun } from '#app/play/scenarios/resize-run.ts';
 import { withConfig } from '#app/play/start/with-config.ts';
 import { controllerOf } from '#app/play/stepping/controller.ts';
 import { nextRound } from '#app/play/stepping/step-round.ts';
+import { reconnectAt } from '#app/run/reconnect.ts';
 import { momentOf } from '#app/state.ts';
 import { isolateNode, neighboursOf } from '#kernel/cuts.ts';
 import { leaderOf } from '#kernel/plan.ts';
@@ -118,6 +119,14 @@ describe('a setting that changes the nodes', () => {
     expect(lab.trace().scenario.servers).toEqual(['lb1', 'lb2', 's1', 's2']);
     expect([neighboursOf(worldOf(lab), 's1'), stateOf(lab).problem]).toEqual([[], null]);
     expect(neighboursOf(worldOf(lab), 's2')).toContain('lb2');
+  });
+
+  test('reconnects an isolated server to the added nodes too', async () => {
+    const lab = await openFirst(balancer, 100);
+    await lab.choose(isolateNode(worldOf(lab), 's1')!);
+    await lab.choose(reconnectAt(stateOf(lab).branch.moments, stateOf(lab).cursor, ['s1'])!, 150);
+    await set(lab, 'balancers', 2);
+    expect(neighboursOf(worldOf(lab), 's1')).toEqual(['lb1', 'lb2', 's2', 's3', 'c1', 'c2', 'c3']);
   });
 
   test('drops an action on a removed node, with a notice that outlasts the way to the conclusion', async () => {
