@@ -1,4 +1,5 @@
 // Tests the store's page. `src/app/tool-pages/load/store-page.test.ts` tests its state in more detail.
+import { readFileSync } from 'node:fs';
 import type { Locator, Page } from '@playwright/test';
 import { decodeLoadTest, encodeLoadTest } from '#app/tool-pages/load/load-link.ts';
 import { specsOf, type LoadTest, type RunSpec } from '#app/tool-pages/load/load-test.ts';
@@ -166,6 +167,8 @@ test('an outage leads the page, is shaded and is where the run opens, also on a 
   await expectMeasured(page);
   const headline = region(page, 'Conclusion').getByRole('status');
   await expect(headline).toHaveText('Shard s1 was down for 6.2 s, because 1 of 2 copies is not a majority.');
+  // These are the steps with which the manual's page opens.
+  expect(readFileSync('docs/store.md', 'utf8')).toContain(`"${await headline.textContent()}"`.replaceAll('\u00A0', ' '));
   await expect(page.locator('[data-band]')).toHaveText(['s1 down for 6.2 s']);
   await expect(slider(page)).toHaveAttribute('aria-valuetext', /^12 s\. Requests per second/);
   await expect(region(page, 'Live picture')).toContainText('no majority');
