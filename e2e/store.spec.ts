@@ -168,7 +168,9 @@ test('an outage leads the page, is shaded and is where the run opens, also on a 
   const headline = region(page, 'Conclusion').getByRole('status');
   await expect(headline).toHaveText('Shard s1 was down for 6.2 s, because 1 of 2 copies is not a majority.');
   // These are the steps with which the manual's page opens.
-  expect(readFileSync('docs/store.md', 'utf8')).toContain(`"${await headline.textContent()}"`.replaceAll('\u00A0', ' '));
+  expect(readFileSync('docs/store.md', 'utf8')).toContain(
+    `"${await headline.textContent()}"`.replaceAll('\u00A0', ' '),
+  );
   await expect(page.locator('[data-band]')).toHaveText(['s1 down for 6.2 s']);
   await expect(slider(page)).toHaveAttribute('aria-valuetext', /^12 s\. Requests per second/);
   await expect(region(page, 'Live picture')).toContainText('no majority');
