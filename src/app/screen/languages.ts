@@ -10,6 +10,7 @@ export type TranslationLoaders = { readonly [tag: string]: () => Promise<Transla
 const DEADLINE_MS = 15_000;
 
 let loaders: TranslationLoaders = {};
+/** The language on screen, or the one that is being loaded to replace it. */
 let requested: Language = FIXED_LANGUAGE;
 /** The translation on screen and the one that is about to replace it. */
 const inUse = new Map<Language, Translation>();
@@ -21,9 +22,6 @@ export function provideTranslations(provided: TranslationLoaders): void {
 export function availableLanguages(): readonly Language[] {
   return [FIXED_LANGUAGE, ...(Object.keys(loaders) as Language[])];
 }
-
-/** The language on screen, or the one that is being loaded to replace it. */
-export const requestedLanguage = (): Language => requested;
 
 function withDeadline<T>(download: T | Promise<T>): Promise<T> {
   return new Promise((resolve, reject) => {

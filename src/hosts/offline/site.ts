@@ -47,10 +47,17 @@ export interface Part {
 /** The id of the element in `index.html` that holds the `Preloads`. */
 export const PRELOADS_ID = 'preloads';
 
+/** Tells the script in `index.html` the name of the address's subject, or null if it has none. */
+export const SUBJECT_EVENT = 'lab-subject-found';
+
 export interface Preloads {
   readonly files: readonly string[];
-  /** Each part is needed by the addresses that match its regular expression. */
-  readonly rules: readonly (readonly [pattern: string, part: Part])[];
+  /** Each part is needed by the addresses that match its regular expression. A late one follows the first picture. */
+  readonly rules: readonly (readonly [pattern: string, part: Part, isLate?: boolean])[];
+  /** The page starts with the first subject. */
+  readonly subjects: readonly string[];
+  /** The tags of the translations. */
+  readonly languages: readonly string[];
 }
 
 export interface Manifest {

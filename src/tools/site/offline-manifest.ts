@@ -2,11 +2,11 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Plugin, Rolldown } from 'vite';
-import { BUILD_META, MANIFEST_FILE, type Manifest, type Part } from '#hosts/offline/site.ts';
+import { BUILD_META, MANIFEST_FILE, PRELOADS_ID, type Manifest, type Part } from '#hosts/offline/site.ts';
 import { REGISTRY } from '#protocols/registry.ts';
 import { filesOf, reachableEntries, startersOf, translationsOf, type Imports, type Program } from './offline-files.ts';
 import { writePacks } from './offline-packs.ts';
-import { addPreloads } from './preloads.ts';
+import { addPreloads, bundlePreloadScript } from './preloads.ts';
 
 /** Workers are bundled separately, so their builds need a plugin of their own. */
 export function offlineManifest(build: string): { readonly page: Plugin; readonly worker: () => Plugin } {
@@ -20,7 +20,15 @@ export function offlineManifest(build: string): { readonly page: Plugin; readonl
     }),
     page: {
       name: 'offline-manifest',
-      transformIndexHtml: () => [{ tag: 'meta', attrs: { name: BUILD_META, content: build }, injectTo: 'head' }],
+      async transformIndexHtml(_, { server }) {
+        const meta = { tag: 'meta', attrs: { name: BUILD_META, content: build }, injectTo: 'head' } as const;
+        if (server !== undefined) return [meta];
+        return [
+          meta,
+          { tag: 'script', attrs: { type: 'application/json', id: PRELOADS_ID }, injectTo: 'body' },
+          { tag: 'script', children: await bundlePreloadScript(), injectTo: 'body' },
+        ];
+      },
       writeBundle({ dir = 'dist' }, bundle) {
         const files = Object.keys(bundle).filter((file) => file.startsWith('assets/'));
         const page = readProgram(this, bundle);

@@ -14,6 +14,8 @@ export interface PreloadRule {
   readonly modules: readonly string[];
   /** A worker's entry, and the modules that it loads. */
   readonly worker?: readonly string[];
+  /** The first picture does not wait for these modules, so they are requested last. */
+  readonly isLate?: true;
 }
 
 const RULES_OF_LINKS: readonly PreloadRule[] = [
@@ -25,8 +27,12 @@ const RULES_OF_LINKS: readonly PreloadRule[] = [
     address: /&open=.*conclusion/,
     modules: ['app/narration/rounds/conclusion/conclude.ts', 'ui/root/narration/Conclusion.tsx'],
   },
-  { address: /&open=(timeline|by-round|network|state|clients|laws|rules|settings|table)|view=lab/, modules: DRAWERS },
-  { address: /&open=.*source/, modules: ['ui/run/source/SourceDrawer.tsx'] },
+  {
+    address: /&open=(timeline|by-round|network|state|clients|laws|rules|settings|table)|view=lab/,
+    modules: DRAWERS,
+    isLate: true,
+  },
+  { address: /&open=.*source/, modules: ['ui/run/source/SourceDrawer.tsx'], isLate: true },
   { address: /[#&]lesson=/, modules: ['app/learn/open/lesson.ts', 'ui/root/narration/LessonNarration.tsx'] },
   {
     address: /[#&](challenge|exercise)=/,
@@ -44,10 +50,10 @@ const measuring = (subject: string): string[] => [
 const RULES_OF_PAGES: readonly PreloadRule[] = [
   // A page starts with the first subject's plugin, but without its workers.
   { address: /^no subject$/, modules: ['protocols/raft/index.ts'] },
-  { address: /^#\/(subjects)?(\?|$)/, modules: ['ui/pages/home/Home.tsx'] },
+  { address: /^#\/(subjects)?(\?|$)/, modules: ['ui/pages/home/Home.tsx', 'protocols/subjects.ts'] },
   {
     address: new RegExp(`^#/(${REGISTRY.map(({ name }) => name).join('|')})$`),
-    modules: ['ui/pages/subjects/SubjectPage.tsx'],
+    modules: ['ui/pages/subjects/SubjectPage.tsx', 'protocols/subjects.ts'],
   },
   { address: /^#\/tools\/violations|^#search/, modules: ['ui/pages/explore/Explore.tsx'] },
   { address: /^#\/tools\/replication/, modules: ['ui/pages/replication/Replication.tsx'] },
@@ -108,7 +114,7 @@ function rulesOfSubject({ name, family }: Registration): PreloadRule[] {
     plugin,
     run,
     { address: linkWith('(g|lesson)='), modules: guides },
-    { address: linkWith('(s|lesson|challenge|exercise)='), modules: questions },
+    { address: linkWith('(s|lesson|challenge|exercise)='), modules: questions, isLate: true },
     { address: linkWith('open=.*conclusion'), modules: own('story/conclusion.ts') },
   ];
 }

@@ -1,8 +1,31 @@
 /** Writes into `index.html` which files each address needs for its first screen (`app/site/offline/preload.ts`). */
+import { resolve } from 'node:path';
+import { build, type Plugin } from 'esbuild';
 import { PRELOADS_ID, type Part, type Preloads } from '#hosts/offline/site.ts';
+import { REGISTRY } from '#protocols/registry.ts';
 import { moduleId, SCREENS } from '#setup/screens.mjs';
 import { filesOf, translationsOf, type Program } from './offline-files.ts';
 import { PRELOAD_RULES, type PreloadRule } from './preload-rules.ts';
+
+/** Leaves out the modules whose exports are not used, as the rest of their code only defines constants. */
+const withoutSideEffects: Plugin = {
+  name: 'without-side-effects',
+  setup(bundler) {
+    bundler.onResolve({ filter: /^#/ }, ({ path }) => ({ path: resolve(moduleId(path.slice(1))), sideEffects: false }));
+  },
+};
+
+export async function bundlePreloadScript(): Promise<string> {
+  const { outputFiles } = await build({
+    entryPoints: [moduleId('app/site/offline/preload.ts')],
+    bundle: true,
+    write: false,
+    minify: true,
+    logLevel: 'error',
+    plugins: [withoutSideEffects],
+  });
+  return outputFiles[0]!.text;
+}
 
 /** Every address needs the frame, so the browser requests it together with the entry script. */
 export function addPreloads(
@@ -23,7 +46,7 @@ export function addPreloads(
   const table = JSON.stringify(listPreloads(page, workers, frame));
   return html
     .replace('</head>', () => `${links.join('\n')}\n</head>`)
-    .replace('</body>', () => `<script type="application/json" id="${PRELOADS_ID}">${table}</script>\n</body>`);
+    .replace(new RegExp(`id="${PRELOADS_ID}">`), (tag) => tag + table);
 }
 
 const isCode = (file: string): boolean => /\.(js|css|wasm)$/.test(file);
@@ -44,7 +67,11 @@ function listPreloads(page: Program, workers: readonly Program[], frame: Readonl
       translations: Object.fromEntries(translations.map(([tag, names]) => [tag, indexesOf(names)])),
     };
   };
-  return { rules: PRELOAD_RULES.map((rule) => [rule.address.source, listPart(rule)]), files };
+  const rules = PRELOAD_RULES.map((rule): Preloads['rules'][number] =>
+    rule.isLate ? [rule.address.source, listPart(rule), true] : [rule.address.source, listPart(rule)],
+  );
+  const languages = translationsOf(page, frame).map(([tag]) => tag);
+  return { rules, files, subjects: REGISTRY.map(({ name }) => name), languages };
 }
 
 function filesOfPaths(program: Program, paths: readonly string[]): ReadonlySet<string> {

@@ -6,7 +6,7 @@ import { build } from 'esbuild';
 const WORKER = /new URL\(new URL\(`([^`]+\.js)`,import\.meta\.url\)\.href,``\+import\.meta\.url\),\{type:`module`/g;
 const ASSET = /new URL\(`([^`]+\.(wasm|woff2))`,import\.meta\.url\)\.href/g;
 /** The files that Vite preloads for a chunk's imports. A saved page needs only the style sheets among them. */
-const PRELOADED = /^const __vite__mapDeps=.*?m\.f=(\[.*?\]).*?;/;
+const PRELOADED = /^const __vite__mapDeps=.*?m\.f=(\[.*?\]).*?;/m;
 const IMPORT = /\bimport\(`([^`]+\.js)`\)/g;
 /** `isDownloadError` recognises this wording, and the page then says what the file lacks. */
 const REJECTION = 'Promise.reject(Error("A dynamically imported module is not in this file"))';

@@ -2,23 +2,21 @@
 import { useEffect, useState, type DragEvent } from 'react';
 import { useRootAttributes } from '#ui/shared/hooks/use-root-attributes.ts';
 import { takeKeyboard } from '#ui/shared/keyboard/keyboard-owner.ts';
-import { Deferred } from '#ui/shared/loading/deferred.tsx';
 import { lazyPart, LazyPart } from '#ui/shared/loading/lazy.tsx';
 import { Loading } from '#ui/shared/loading/Loading.tsx';
 import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import styles from './app.module.css';
+import { SiteHeader } from './header/SiteHeader.tsx';
 import { Notices } from './notices/Notices.tsx';
 import { recoverFromFailedDownloads } from './notices/recovery.ts';
+import { RunScreen } from './screen/RunScreen.tsx';
 import { shellStrings } from './strings/en.ts';
 
-const RunScreen = lazyPart(async () => (await import('./screen/RunScreen.tsx')).RunScreen);
-const SiteHeader = lazyPart(async () => (await import('./header/SiteHeader.tsx')).SiteHeader);
 const OpenPage = lazyPart(async () => (await import('./navigation/OpenPage.tsx')).OpenPage);
 const Search = lazyPart(async () => (await import('./search/Search.tsx')).Search);
 const Dialogs = lazyPart(async () => (await import('./Dialogs.tsx')).Dialogs);
 
-/** `onWhole` is called once the panels have loaded and the shortcuts are bound. */
-export function App({ onWhole }: { readonly onWhole?: (() => void) | undefined }) {
+export function App() {
   const lab = useLab();
   const { page, dialog, hasRun, embedded } = useLabState(({ page, dialog, hasRun, embedded }) => ({
     page,
@@ -32,7 +30,7 @@ export function App({ onWhole }: { readonly onWhole?: (() => void) | undefined }
   return (
     <FileDrop>
       {(page !== null || (!embedded && !presenting)) && (
-        <LazyPart fallback={<div className={styles.barSpace} />}>
+        <LazyPart>
           <SiteHeader />
         </LazyPart>
       )}
@@ -44,20 +42,18 @@ export function App({ onWhole }: { readonly onWhole?: (() => void) | undefined }
       {(hasRun || page === null) && (
         <div className={styles.run} inert={page !== null} aria-hidden={page !== null || undefined}>
           <Notices />
-          <Deferred
-            fallback={
-              <main className={styles.still}>
-                <Loading />
-              </main>
-            }
-          >
-            <RunScreen onWhole={onWhole} />
-          </Deferred>
+          <LazyPart fallback={<EmptyScreen />}>{hasRun ? <RunScreen /> : <EmptyScreen />}</LazyPart>
         </div>
       )}
       {dialog !== undefined && <LazyPart key={dialog}>{dialog === 'palette' ? <Search /> : <Dialogs />}</LazyPart>}
     </FileDrop>
   );
+}
+
+/** Takes the place of the run screen until the first run has opened. */
+function EmptyScreen() {
+  const hasFailed = useLabState(({ problem }) => problem !== null);
+  return <main className={styles.still}>{!hasFailed && <Loading />}</main>;
 }
 
 /** Opens a file that is dropped anywhere on the page. */

@@ -35,12 +35,7 @@ export async function showLive(source: PluginSource, element: HTMLElement, revea
   providePlugins([source]);
   mountPartsImmediately();
   // Clients start as soon as a page connects, so load the code that draws and saves a run before connecting.
-  const [{ App }] = await Promise.all([
-    import('./App.tsx'),
-    import('./screen/RunScreen.tsx'),
-    source.load(),
-    import('#app/share/file.ts'),
-  ]);
+  const [{ App }] = await Promise.all([import('./App.tsx'), source.load(), import('#app/share/file.ts')]);
   const connection = new Connection((path, options) => fetch(path, options));
   const follower = await openLive(connection, source, { preferences, language });
   if (follower === null) return say(strings.noRun);

@@ -203,5 +203,5 @@ export const pageNames: readonly PageName[] = routes.map(({ name }) => name);
 /** If the address names a page, opens it before any run has started. */
 export function beginOnPage(lab: Lab, plugins: readonly PluginSource[]): void {
   const page = parsePageAddress(location.hash, routes, plugins);
-  if (page !== null) lab.screen.store.setState({ page, dialog: page, hasRun: false });
+  if (page !== null) lab.screen.store.setState({ page, dialog: page });
 }

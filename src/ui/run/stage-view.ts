@@ -11,14 +11,19 @@ import { useTopics } from './use-round.ts';
 
 const loading = new WeakMap<ProtocolPlugin, Promise<Localized<StageView>>>();
 
-/** Suspends while the view is loading. */
-export function useStageView(): StageView {
-  const { plugin, branch, language } = useLabState(({ plugin, branch, language }) => ({ plugin, branch, language }));
+/** Returns the same promise for the same plugin, so that React suspends only once. */
+export function loadStageViews(plugin: ProtocolPlugin): Promise<Localized<StageView>> {
   const views =
     loading.get(plugin) ??
     awaited(plugin.stageView?.() ?? Promise.resolve(defaultStageView(plugin)), () => loading.delete(plugin));
   loading.set(plugin, views);
-  const view = use(views)[language];
+  return views;
+}
+
+/** Suspends while the view is loading. */
+export function useStageView(): StageView {
+  const { plugin, branch, language } = useLabState(({ plugin, branch, language }) => ({ plugin, branch, language }));
+  const view = use(loadStageViews(plugin))[language];
   const { config } = branch.scenario;
   const configured = useMemo(
     (): StageView => ({ ...view, message: (message, topics) => view.message(message, topics, config) }),

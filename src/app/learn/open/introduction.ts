@@ -10,8 +10,8 @@ import type { ProtocolPlugin } from '#model/plugin.ts';
 import { openingScenario } from '#model/scenario-preset.ts';
 import { lead } from './guide.ts';
 
-/** It waits for the screen through `shown`. With reduced motion, it then waits for Next round. */
-export async function startIntroduction(lab: Lab, shown?: Promise<void>): Promise<void> {
+/** With reduced motion, it waits for Next round. */
+export async function startIntroduction(lab: Lab): Promise<void> {
   const controller = controllerOf(lab);
   const { plugin } = lab.store.getState();
   const { scenario, id, until } = openingScenario(plugin);
@@ -22,7 +22,6 @@ export async function startIntroduction(lab: Lab, shown?: Promise<void>): Promis
   const player = await controller.whileLoading(async () => {
     // With a copy, the story counts as another run, and gets its own entry in the browser's history.
     await lab.open(plugin, { ...scenario }, id);
-    await shown;
     if (controller.activity !== loading) return null;
     return lead(lab, (language) => loadGuide(plugin, language), { until, showsSetUp: true, isIntroduction: true });
   }, loading);

@@ -44,13 +44,12 @@ export async function fetchPlugin(
 
 /**
  * Starts a scenario. It waits for the reader, with its guide if it has one, and simply plays if guides are turned off.
- * The page's initial run waits for the screen through `shown`. With `canUndo`, Undo returns to the run on screen.
+ * With `canUndo`, Undo returns to the run on screen.
  */
 export async function beginScenario(
   lab: Lab,
   plugin: ProtocolPlugin,
   preset: ScenarioPreset,
-  shown?: Promise<void>,
   canUndo = isRestart(lab, preset),
 ): Promise<void> {
   const { embedded, preferences } = lab.store.getState();
@@ -59,7 +58,6 @@ export async function beginScenario(
   const open = async (): Promise<void> => {
     await lab.open(plugin, preset.scenario, preset.id, canUndo);
     const { branch } = lab.store.getState();
-    await shown;
     const isGuided = mayHaveGuide && (await hasGuide(lab, plugin, preset));
     if (lab.store.getState().branch !== branch) return;
     if (!waits) lab.play();

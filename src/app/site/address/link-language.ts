@@ -27,10 +27,17 @@ export function splitLanguage(part: string): Split {
   return { language: others.language ?? matchLanguage(tag), rest: /^[#?]+$/.test(others.rest) ? '' : others.rest };
 }
 
+/** The language in which the page opens. */
+export function findFirstLanguage(preferences: Preferences, embedded: boolean): Language {
+  const linked = splitLanguage(location.hash).language ?? splitLanguage(location.search).language;
+  return linked ?? (embedded ? null : matchLanguage(kept() ?? '')) ?? languageFor(preferences, navigator.languages);
+}
+
 /** Loads the language in which the page opens, and marks the document with it. Call this before the address is read. */
 export async function loadFirstLanguage(preferences: Preferences, embedded: boolean): Promise<Language> {
-  const linked = takeFromAddress(embedded) ?? (embedded ? null : matchLanguage(kept() ?? ''));
-  const language = await loadLanguageOrEnglish(linked ?? languageFor(preferences, navigator.languages));
+  const wanted = findFirstLanguage(preferences, embedded);
+  takeFromAddress(embedded);
+  const language = await loadLanguageOrEnglish(wanted);
   document.documentElement.lang = language;
   return language;
 }

@@ -1,31 +1,84 @@
 /**
- * Requests all the files that an address will need at once. Otherwise each script would have to arrive before the page
- * learns of the next. The build writes the table into `index.html` (`tools/site/preloads.ts`).
+ * The script at the end of `index.html`, which requests all the files that the address needs before any other script has
+ * arrived. Otherwise each file would have to arrive before the page learns of the next. `tools/site/preloads.ts` bundles it
+ * and writes its table. Failures are left to the code that needs the file.
  */
-import { requestedLanguage } from '#app/screen/languages.ts';
-import { PRELOADS_ID, type Preloads } from '#hosts/offline/site.ts';
+import { SMALL_WINDOW } from '#app/screen/drawers.ts';
+import { provideTranslations } from '#app/screen/languages.ts';
+import { storedPreferences } from '#app/screen/preferences.ts';
+import { fromBase64url } from '#app/share/base64url.ts';
+import { findFirstLanguage, splitLanguage } from '#app/site/address/link-language.ts';
+import { parseScenarioAddress } from '#app/site/address/site-address.ts';
+import { DEFAULT_PREFERENCES } from '#app/state.ts';
+import { PRELOADS_ID, SUBJECT_EVENT, type Preloads } from '#hosts/offline/site.ts';
 
+const DIGEST_BYTES = 4;
+
+const { files, rules, subjects, languages } = JSON.parse(document.getElementById(PRELOADS_ID)!.textContent) as Preloads;
+const query = new URLSearchParams(location.search);
+const embedded = query.get('embed') === '1';
+// Only the tags matter, because this script loads no translation itself.
+provideTranslations(Object.fromEntries(languages.map((tag) => [tag, () => Promise.reject(new Error(tag))])));
+const language = findFirstLanguage(embedded ? DEFAULT_PREFERENCES : storedPreferences(), embedded);
 const requested = new Set<number>();
 
-/** Failures are left to the code that needs the file. Saved pages and the development server have no table. */
-export function preload(fragment: string): void {
-  const table = document.getElementById(PRELOADS_ID);
-  if (table === null) return;
-  const { files, rules } = JSON.parse(table.textContent) as Preloads;
-  for (const [pattern, { page, workers, translations }] of rules) {
-    if (!new RegExp(pattern).test(fragment)) continue;
-    for (const index of [...page, ...(translations[requestedLanguage()] ?? []), ...workers]) {
-      if (requested.has(index)) continue;
-      requested.add(index);
-      const href = new URL(files[index]!, location.href).href;
-      if (href.endsWith('.js') && !workers.includes(index))
-        document.head.append(Object.assign(document.createElement('link'), { rel: 'modulepreload', href }));
-      else fillCache(href).catch(() => undefined);
-    }
+/** `subject` is null for a page, and undefined if it is not known yet. */
+function preload(subject: string | null | undefined): void {
+  const fragment = withDefaultDrawers(splitLanguage(location.hash).rest);
+  const addresses = [fragment, subject === null ? 'no subject' : `#/${subject ?? ''}/${fragment}`];
+  const matching = rules.filter(([pattern]) => addresses.some((address) => new RegExp(pattern).test(address)));
+  const requestPageFiles = (isLate: boolean): void => {
+    for (const [, { page, translations }] of matching.filter(([, , late = false]) => late === isLate))
+      for (const index of [...page, ...(translations[language] ?? [])]) request(index, isLate ? 'low' : 'high', true);
+  };
+  requestPageFiles(false);
+  for (const [, { workers }] of matching) for (const index of workers) request(index, 'low', false);
+  requestPageFiles(true);
+}
+
+/** A link without `open=` opens the Timeline, unless it names a mode or the screen has no room (`screen-place.ts`). */
+function withDefaultDrawers(fragment: string): string {
+  const isPlain = fragment.startsWith('#s=') && !/&(open|g|ask|lesson|exercise|challenge)=/.test(fragment);
+  const hasRoom = !embedded && !query.has('present') && !matchMedia(SMALL_WINDOW).matches;
+  return isPlain && hasRoom ? `${fragment}&open=timeline` : fragment;
+}
+
+function request(index: number, priority: 'high' | 'low', isForPage: boolean): void {
+  if (requested.has(index)) return;
+  requested.add(index);
+  const href = new URL(files[index]!, location.href).href;
+  if (isForPage && href.endsWith('.js')) {
+    const attributes = { rel: 'modulepreload', fetchPriority: priority, href };
+    document.head.append(Object.assign(document.createElement('link'), attributes));
+  } else {
+    // A `preload` link would not reach the workers, and logs a warning if its style sheet is not used soon.
+    fetch(href, { priority })
+      .then((response) => response.arrayBuffer())
+      .catch(() => undefined);
   }
 }
 
-/** A `preload` link would not reach the workers, and logs a warning if its style sheet is not used soon. */
-async function fillCache(url: string): Promise<void> {
-  await (await fetch(url, { priority: url.endsWith('.css') ? 'high' : 'low' })).arrayBuffer();
+/** Lessons and exercises are left to the page, which reports their subject when it has found it. */
+async function findSubject(fragment: string): Promise<string | null | undefined> {
+  if (fragment === '') return subjects[0];
+  const packed = /[#&]s=\d+\.([\w-]+)/.exec(fragment)?.[1];
+  if (packed !== undefined) return readSubjectOfLink(packed).catch(() => undefined);
+  if (/^#[^?]*=/.test(fragment)) return undefined;
+  const protocols = subjects.map((name) => ({ name }));
+  return parseScenarioAddress(fragment, protocols)?.protocol ?? null;
+}
+
+/** After its digest, a link is a deflated JSON array that begins with the subject (`codec.ts`). */
+async function readSubjectOfLink(packed: string): Promise<string | undefined> {
+  const { readable, writable } = new DecompressionStream('deflate-raw');
+  const writing = writable.getWriter().write(fromBase64url(packed)!.subarray(DIGEST_BYTES));
+  writing.catch(() => undefined); // Reading fails too.
+  const { value } = await readable.getReader().read();
+  return /^\["([\w-]+)"/.exec(new TextDecoder().decode(value))?.[1];
+}
+
+// The live page has no address, and loads its own code.
+if (!query.has('live')) {
+  addEventListener(SUBJECT_EVENT, (event) => preload((event as CustomEvent<string | null>).detail));
+  void findSubject(splitLanguage(location.hash).rest).then(preload);
 }

@@ -36,7 +36,7 @@ async function openViolation(
   // Even a story gets a guide, which offers to switch the rule on.
   if (preset !== null) {
     const { isStory: _, ...guided } = preset;
-    return beginScenario(lab, plugin, guided, undefined, canUndo);
+    return beginScenario(lab, plugin, guided, canUndo);
   }
   await guideThrough(lab, property, async () => {
     const { shared } = await decodeLink(plugins, fragment);

@@ -3,10 +3,10 @@ import type { ReactElement } from 'react';
 import type { Controller } from '#app/play/stepping/controller.ts';
 import { useControl } from '#ui/run/use-controller.ts';
 import { lazyPart, LazyPart } from '#ui/shared/loading/lazy.tsx';
+import { GuideNarration } from './GuideNarration.tsx';
 import styles from './narration.module.css';
 import { RoundNarration } from './RoundNarration.tsx';
 
-const GuideNarration = lazyPart(async () => (await import('./GuideNarration.tsx')).GuideNarration);
 const LessonNarration = lazyPart(async () => (await import('./LessonNarration.tsx')).LessonNarration);
 const WitnessNarration = lazyPart(async () => (await import('./WitnessNarration.tsx')).WitnessNarration);
 const ExerciseNarration = lazyPart(async () => (await import('./ExerciseNarration.tsx')).ExerciseNarration);

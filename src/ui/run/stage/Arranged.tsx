@@ -1,8 +1,9 @@
 /** Arranges the nodes of the run on screen, and passes the resulting scene to its children. */
 import { useMemo, type ReactNode } from 'react';
-import { clusterOf } from '#app/plugins/plugin-view.ts';
+import { clusterOf, viewOf } from '#app/plugins/plugin-view.ts';
 import type { Size } from '#base/geometry.ts';
 import { networkFaultsIn } from '#app/run/network-faults.ts';
+import type { LabState } from '#app/state.ts';
 import { clientsIn } from '#model/clients.ts';
 import { lookOfNode } from '#ui/run/looks.ts';
 import { useNow } from '#ui/run/now.ts';
@@ -28,6 +29,14 @@ function Arrange(props: ArrangementProps) {
   if (view.system !== undefined) return <System {...props} />;
   if (view.coloursMeanServers === true) return <Ring {...props} Fallback={OnGrounds} />;
   return columns === undefined ? <OnGrounds {...props} /> : <Layers {...props} />;
+}
+
+/** Loads the code of the arrangement that `Arrange` will choose. */
+export async function preloadArrangement({ plugin, branch, language }: LabState): Promise<void> {
+  const view = viewOf(plugin, language);
+  if (view.system !== undefined) await System.preload();
+  else if (view.coloursMeanServers === true) await Ring.preload();
+  else if (clusterOf(branch).columns !== undefined) await Layers.preload();
 }
 
 interface Props {

@@ -8,9 +8,8 @@ import { keepsHistory, type Branch } from '#app/run/branch.ts';
 import { clusterOf } from '#app/plugins/plugin-view.ts';
 import { idleLinesAt } from '#app/run/idle-lines.ts';
 import type { NodeRecord } from '#model/world.ts';
-import { Deferred } from '#ui/shared/loading/deferred.tsx';
-import { LaterWordTips } from '#ui/shared/glossary/LaterWordTips.tsx';
-import { lazyPart } from '#ui/shared/loading/lazy.tsx';
+import { WordTips } from '#ui/shared/glossary/WordTips.tsx';
+import { lazyPart, LazyPart } from '#ui/shared/loading/lazy.tsx';
 import { useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import { waitingIn } from '#ui/run/panels/clients/operations.ts';
 import { useOutcome } from '#ui/run/panels/properties/property-status.ts';
@@ -36,7 +35,7 @@ export function Strip() {
       <HistoryState now={now} />
       <Trouble now={now} />
       <Cost now={now} />
-      <LaterWordTips area={line} focusable="button" />
+      <WordTips area={line} focusable="button" />
     </section>
   );
 }
@@ -50,7 +49,7 @@ function Summary({ outcome, now }: { readonly outcome: ReturnType<typeof useOutc
   const short = state === 'violated' ? strings.broken(count) : state === 'holds' ? strings.holding(count) : text;
   const label = <OutcomeLabel state={state} text={short} />;
   return (
-    <Deferred
+    <LazyPart
       fallback={
         <button type="button" className={styles.summary} title={strings.open}>
           {label}
@@ -58,7 +57,7 @@ function Summary({ outcome, now }: { readonly outcome: ReturnType<typeof useOutc
       }
     >
       <SummaryPopover label={label} outcome={outcome} now={now} waiting={waitingStrings(now, strings)} />
-    </Deferred>
+    </LazyPart>
   );
 }
 

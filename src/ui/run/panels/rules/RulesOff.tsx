@@ -1,5 +1,4 @@
 /** The contents of `RuleLabel`: one rule with its button, or a menu of several. */
-import { Menu } from '@base-ui/react/menu';
 import { ChevronDown, ToggleLeft } from 'lucide-react';
 import type { CSSProperties } from 'react';
 import { describeRulesOff, rulesOff, type RuleOff } from '#app/narration/rules/rules-off.ts';
@@ -8,7 +7,7 @@ import { textWidth } from '#base/text-width.ts';
 import type { RuleId } from '#model/protocol.ts';
 import { useControl } from '#ui/run/use-controller.ts';
 import controls from '#ui/shared/theme/controls.module.css';
-import { MenuPopup } from '#ui/shared/theme/MenuPopup.tsx';
+import { MenuButton } from '#ui/shared/menus/MenuButton.tsx';
 import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import styles from './RulesOff.module.css';
 import { canSwitchOn, switchRule } from './switch-rule.ts';
@@ -76,20 +75,24 @@ export function RulesOffLabel(props: LabelProps) {
 function RuleMenu({ rules, tip, canSwitch, switchOn }: LabelProps) {
   const strings = useStrings(rulesOffStrings);
   return (
-    <Menu.Root>
-      <Menu.Trigger className={styles.label} data-part="rules-menu" title={tip}>
-        <ToggleLeft size={16} aria-hidden />
-        <b>{strings.count(rules.length)}</b>
-        <ChevronDown size={14} aria-hidden />
-      </Menu.Trigger>
-      <MenuPopup align="end">
-        {rules.map(({ id, title }, index) => (
-          <Menu.Item key={id} className={controls.item} disabled={!canSwitch[index]} onClick={() => switchOn(id)}>
-            <span className={styles.name}>{title}</span>
-            {canSwitch[index] && <span className={styles.action}>{strings.switchOn}</span>}
-          </Menu.Item>
-        ))}
-      </MenuPopup>
-    </Menu.Root>
+    <MenuButton
+      className={styles.label}
+      data-part="rules-menu"
+      title={tip}
+      popup={(Menu) => (
+        <Menu.StandardPopup align="end">
+          {rules.map(({ id, title }, index) => (
+            <Menu.Item key={id} className={controls.item} disabled={!canSwitch[index]} onClick={() => switchOn(id)}>
+              <span className={styles.name}>{title}</span>
+              {canSwitch[index] && <span className={styles.action}>{strings.switchOn}</span>}
+            </Menu.Item>
+          ))}
+        </Menu.StandardPopup>
+      )}
+    >
+      <ToggleLeft size={16} aria-hidden />
+      <b>{strings.count(rules.length)}</b>
+      <ChevronDown size={14} aria-hidden />
+    </MenuButton>
   );
 }

@@ -1,5 +1,4 @@
 /** A menu of the actions that a plugin offers for a part of its picture. */
-import { Menu } from '@base-ui/react/menu';
 import type { ReactNode } from 'react';
 import type { Lab } from '#app/lab.ts';
 import { controllerOf } from '#app/play/stepping/controller.ts';
@@ -8,6 +7,7 @@ import type { PanelAction } from '#model/chunks-panel.ts';
 import { explainRefusal } from '#model/strings/strings.ts';
 import { FaultDropdown } from '#ui/run/faults/FaultDropdown.tsx';
 import styles from '#ui/run/faults/faults.module.css';
+import { useMenuParts } from '#ui/shared/menus/menu-parts.ts';
 import { useLab } from '#ui/shared/use-lab.ts';
 import { playRateOf } from '#app/play/stepping/play-rate.ts';
 
@@ -28,6 +28,7 @@ export function ActionMenu({ className, actions, children }: Props) {
 }
 
 function Item({ action }: { readonly action: PanelAction }) {
+  const Menu = useMenuParts();
   const lab = useLab();
   const state = lab.store.getState();
   const refused = refusalOf(state, action.choices[0]!);
