@@ -149,6 +149,12 @@ export const PARTS: readonly Part[] = [
     load: () => import('./first-load.ts'),
   },
   {
+    name: 'opening',
+    description: 'time to the first picture and to the first answer, on a fast and a slow connection',
+    needsBuild: true,
+    load: () => import('./opening.ts'),
+  },
+  {
     name: 'round-trips',
     description: 'round trips until a first visit, a link or a page has loaded, in both languages',
     needsBuild: true,

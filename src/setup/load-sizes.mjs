@@ -5,7 +5,7 @@ import { join, posix } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { moduleId, SCREENS } from './screens.mjs';
 
-export const FIRST_LOAD_LIMIT_KB = 525;
+export const FIRST_LOAD_LIMIT_KB = 475;
 
 const REPORT = 'load-sizes.json';
 

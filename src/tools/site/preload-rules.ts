@@ -81,12 +81,28 @@ const RULES_OF_PAGES: readonly PreloadRule[] = [
   { address: /^#\/learn\/raft\/./, modules: ['app/learn/track/open.ts', 'ui/pages/course/track/StepPanel.tsx'] },
 ];
 
-/** The main pictures of the core subjects, unless the frame has them. Paths are relative to `ui/run`. */
-const PICTURES: { readonly [subject: string]: readonly string[] } = {
+const LAYERS = 'stage/layers/Layers.tsx';
+const PRESETS = 'panels/rules/PresetPicker.tsx';
+const TABLE = 'panels/kinds/table/TableView.tsx';
+
+/** The arrangement and the main picture of each subject or family, unless the frame has them. Paths are relative to `ui/run`. */
+const PICTURES: { readonly [name: string]: readonly string[] } = {
   paxos: ['panels/kinds/table/Tiles.tsx'],
-  'two-phase': ['panels/kinds/statements/Statements.tsx'],
+  'multi-paxos': ['panels/kinds/matrix/Matrix.tsx'],
+  transactions: ['panels/kinds/statements/Statements.tsx'],
+  'primary-backup': ['panels/kinds/log-ruler/LogRuler.tsx', PRESETS],
+  'multi-primary': ['panels/kinds/copies/Copies.tsx'],
   ring: ['stage/ring/RingArrangement.tsx', 'panels/kinds/ring/KeysOnServers.tsx', 'panels/kinds/ring/CopiesSwitch.tsx'],
+  recovery: ['panels/kinds/log-ruler/LogRuler.tsx'],
+  sharded: [LAYERS, 'panels/kinds/shards/Shards.tsx'],
+  balancer: [LAYERS, 'panels/kinds/queues/Queues.tsx', PRESETS],
+  locks: ['panels/kinds/locks/Locks.tsx'],
+  store: ['stage/system/SystemArrangement.tsx', TABLE],
+  'file-store': [LAYERS, 'panels/kinds/chunks/Chunks.tsx'],
 };
+
+/** These lock services also use the glossary of the log that they embed. */
+const EMBEDDED_LOGS: { readonly [subject: string]: string } = { 'zookeeper-lock': 'zab', chubby: 'multi-paxos' };
 
 function rulesOfSubject({ name, family }: Registration): PreloadRule[] {
   const own = (...parts: string[]): string[] =>
@@ -102,7 +118,8 @@ function rulesOfSubject({ name, family }: Registration): PreloadRule[] {
     address: new RegExp(`^#/${name}/`),
     modules: [
       ...own('story/story.ts', 'strings/glossary.ts'),
-      ...(PICTURES[name] ?? []).map((path) => `ui/run/${path}`),
+      ...(name in EMBEDDED_LOGS ? [`protocols/${EMBEDDED_LOGS[name]}/strings/glossary.ts`] : []),
+      ...(PICTURES[name] ?? PICTURES[family] ?? []).map((path) => `ui/run/${path}`),
     ],
     worker: ['hosts/nodes/node.worker.ts', ...own('node-entry.ts')],
   };
