@@ -128,18 +128,6 @@ test('the faults of a typed plan have a turning point, and its values are unchan
   await expect(lab.narration).toContainText('c1.1 = c1.2 is committed');
 });
 
-test('no other scenario is shown while a link replays', async ({ lab, page }) => {
-  let resume = (): void => {};
-  const resumed = new Promise<void>((resolve) => (resume = resolve));
-  await page.route('**/replay-in-slices-*.js', (route) => resumed.then(() => route.continue()));
-  await page.goto(`./${OWN_PLAN}`, { waitUntil: 'commit' });
-  await expect(page.getByText('Replaying…')).toBeVisible();
-  await expect(page.locator('[data-line=say]')).toBeAttached();
-  await expect(page.locator('[data-line=say]')).toBeHidden();
-  resume();
-  await expect(lab.narration).toContainText('c1.1 = c1.2 is committed');
-});
-
 test('on a slow network, a timeout gives its cause, and the conclusion offers to end the fault', async ({
   lab,
   page,

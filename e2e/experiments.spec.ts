@@ -34,6 +34,7 @@ test('three timeouts split the vote', async ({ lab, page }) => {
 
 test('two leaders take different writes, which can be shared and undone', async ({ lab, page, browser }) => {
   await openStory(lab, 'raft/election-and-write');
+  await lab.waitForWorkers();
   await goOnUntil(lab, /c1 learns/);
   await lab.lasso('n3');
   const elected = page.getByRole('button', { name: /^node n[12], leader/ });

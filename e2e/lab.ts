@@ -77,6 +77,11 @@ export class Lab extends ScreenParts {
     }).toPass({ intervals: [50] });
   }
 
+  /** The workers start after the first picture. Until then, the nodes run on the main thread. */
+  async waitForWorkers(): Promise<void> {
+    await this.rootMatches('[data-host=workers]');
+  }
+
   async openAt(seq: number): Promise<void> {
     await this.openRun({ length: seq });
   }

@@ -1,11 +1,13 @@
 /** Tests what the page shows and requests while files are still on their way. */
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test, type Page } from '@playwright/test';
 import { encodeLink } from '#app/share/codec.ts';
 import { recordTrips } from '#bench/lock-step.ts';
+import { SITE_FOLDER } from '#cli/site.ts';
 import { openingScenario } from '#model/scenario-preset.ts';
 import { plugins } from '#protocols/index.ts';
+import { linkTo } from '#testing/run-links.ts';
 import { sample } from '#testing/sample.ts';
 
 /** Never answers the matching assets. Returns the list of those that have been requested. */
@@ -33,30 +35,41 @@ test('index.html alone paints the loading screen and requests the frame', async 
   await expect.poll(() => held).toEqual(including('frame-run-drawers', 'global'));
 });
 
-/** Opens an address while its entry script is held back. Returns what is requested before and after that arrives. */
+/**
+ * Opens an address while its entry script is held back. Returns the files that are requested meanwhile, and those that the
+ * page itself has to ask for later.
+ */
 async function listRequests(page: Page, address: string): Promise<{ early: string[]; late: string[] }> {
-  const files = new Set<string>();
+  const types = new Map<string, string>();
   let release!: () => void;
   const released = new Promise<void>((resolve) => (release = resolve));
   await page.addInitScript("Object.defineProperty(navigator, 'connection', { value: { saveData: true } })");
-  await page.route(/\/assets\/.*\.(js|css)$/, async (route) => {
-    const file = route.request().url().replace(/.*\/assets\//, '/');
-    files.add(file);
+  await page.route(/\/assets\/.*\.(js|css)$/, async (route, request) => {
+    const file = request.url().replace(/.*\/assets\//, '/');
+    if (!types.has(file)) types.set(file, request.resourceType());
     if (file.startsWith('/index-')) await released;
     await route.continue();
   });
   await page.goto(`./${address}`, { waitUntil: 'commit' });
-  await expect.poll(() => [...files]).toEqual(including('node.worker'));
-  await page.evaluate(() => fetch('favicon.svg')); // Earlier requests have been seen when this one is answered.
-  const early = [...files];
+  const preloads = page.locator('link[fetchpriority]');
+  await preloads.first().waitFor({ state: 'attached' });
+  const listPreloads = () => preloads.evaluateAll((links) => links.map((link) => link.getAttribute('href')!));
+  const early = await listPreloads();
   release();
-  await expect(page.locator('html[data-host=workers]:not([data-loading]) [data-fitted], html[data-host=workers]:not([data-loading]) [data-part=picture]').first()).toBeVisible();
-  return { early, late: [...files].slice(early.length) };
+  await expect(page.locator('html[data-host=workers]:not([data-loading]) [data-part=picture]')).toBeVisible();
+  // Style sheets and the workers' scripts are preloaded with `fetch`.
+  const known = [
+    readFileSync(join(SITE_FOLDER, 'index.html'), 'utf8').split('</head>')[0],
+    ...(await listPreloads()),
+  ].join();
+  const late = [...types].filter(([file, type]) => type !== 'fetch' && !known.includes(file)).map(([file]) => file);
+  return { early, late };
 }
 
 for (const { name, load } of sample('preloaded subjects', plugins, { oneIn: 5 }))
   test(`index.html requests all that the first scenario of ${name} needs`, async ({ page }) => {
-    const { late } = await listRequests(page, `#/${name}/${openingScenario(await load()).id}`);
+    const { early, late } = await listRequests(page, `#/${name}/${openingScenario(await load()).id}`);
+    expect(early).toEqual(including(name === 'raft' ? 'run-drawers' : name));
     expect(late, 'Update src/tools/site/preload-rules.ts').toEqual([]);
   });
 
@@ -66,9 +79,12 @@ test('index.html requests the subject of a shared link, its Timeline and the sto
   const trace = { version: 1 as const, scenario: openingScenario(ring).scenario, script: [], length: 12 };
   const { fragment } = await encodeLink(ring, { trace, position: 12, checksum: null });
   const { early, late } = await listRequests(page, `#${fragment}`);
-  expect(early).toEqual(including('ring', 'RingArrangement', 'drawers', 'node-entry', 'zh-Hans/ring'));
+  expect(early).toEqual(including('ring', 'RingArrangement', 'zh-Hans/ring'));
   expect(late).toEqual([]);
-  expect(early.filter((file) => /\/(zh-Hans-)?run-drawers-/.test(file)), 'Raft is not needed').toEqual([]);
+  expect(
+    early.filter((file) => /\/(zh-Hans-)?run-drawers-/.test(file)),
+    'Raft is not needed',
+  ).toEqual([]);
 });
 
 for (const [address, script] of [
@@ -82,6 +98,19 @@ for (const [address, script] of [
     await expect(page.getByRole('banner')).toBeVisible();
     await expect(page.locator('#root').getByRole('paragraph').filter({ hasText: 'Loading…' })).toBeVisible();
   });
+
+test('a long replay shows its progress, and no other scenario', async ({ page }) => {
+  await page.addInitScript(() => {
+    const record = (): void => {
+      const { dataset } = document.documentElement;
+      if (document.querySelector('#root progress')) dataset['sawProgress'] = '';
+      if (document.querySelector('[aria-label^="node "]')) dataset['firstShown'] ??= dataset['seq'];
+    };
+    new MutationObserver(record).observe(document, { childList: true, subtree: true });
+  });
+  await page.goto(`./${await linkTo({ length: 50_000, open: 'none' })}`);
+  await expect(page.locator('html[data-saw-progress][data-first-shown="50000"]')).toBeVisible();
+});
 
 test('the bench counts a chain of imports, and notices a blank page', async ({ browser }, { outputDir }) => {
   test.skip(process.platform !== 'linux' || process.env['LAB_CASES'] !== 'all', 'Only test:full runs it, on Linux.');

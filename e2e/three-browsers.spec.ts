@@ -107,8 +107,8 @@ for (const [from, to, scenario] of sample('handovers', HANDOVERS, {
 
     const sender = await start(from, `${baseURL!}#/${scenario}`);
     await locate(sender, `document.querySelector('[data-part=rounds]')`);
+    await expect.poll(() => sender.evaluate(`${ROOT}.host`)).toBe('workers');
     await advance(sender, () => click(sender, button('Next round')));
-    expect(await sender.evaluate(`${ROOT}.host`)).toBe('workers');
     await click(sender, button('Crash'));
     await advance(sender, () => click(sender, server('n2')));
     expect(await sender.evaluate(CRASHED)).toEqual(['n2']);

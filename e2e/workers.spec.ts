@@ -1,9 +1,10 @@
 // Tests that each node runs in its own worker, which a crash terminates.
 import type { Worker } from '@playwright/test';
-import { expect, test } from './lab.ts';
+import { elsewhere, expect, test, type Lab } from './lab.ts';
 
 test('a crash terminates the worker, and a restart starts a new one', { tag: '@smoke' }, async ({ lab, page }) => {
   await lab.openAt(150);
+  await lab.waitForWorkers();
   await lab.press('.');
   await expect(lab.root).toHaveAttribute('data-workers', '6');
   const before = page.workers();
@@ -25,6 +26,7 @@ test('a crash terminates the worker, and a restart starts a new one', { tag: '@s
 
 test('moving through the timeline starts no workers', async ({ lab, page }) => {
   await lab.openAt(150);
+  await lab.waitForWorkers();
   await lab.press('.');
   await lab.node('n2').press('c');
   await expect(lab.root).toHaveAttribute('data-workers', '5');
@@ -39,4 +41,38 @@ test('moving through the timeline starts no workers', async ({ lab, page }) => {
   // Only acting in the past restores the nodes to that point, when all six were up.
   await lab.node('n3').press('t');
   await expect(lab.root).toHaveAttribute('data-workers', '6');
+});
+
+test('a press and a click before the workers are ready give the same events, and later ones use the workers', async ({
+  lab,
+  page,
+  browser,
+}) => {
+  const pressAndCrash = async (user: Lab): Promise<string> => {
+    await user.goOn();
+    await user.node('n2').click();
+    await user.selected.getByRole('button', { name: /^Crash/ }).click();
+    await expect(user.node('n2')).toHaveAccessibleName(/, down/);
+    await user.goOn();
+    return user.page.evaluate(() =>
+      JSON.stringify(window.lab.store.getState().branch.moments.map(({ choice, world }) => [choice, world.nodes])),
+    );
+  };
+  let release!: () => void;
+  const released = new Promise<void>((resolve) => (release = resolve));
+  await page.route('**/node.worker-*.js', (route) => released.then(() => route.continue()));
+  // On a slow machine, the workers' start must not time out while they are held back.
+  await page.addInitScript('{ const set = setTimeout; setTimeout = (call, ms) => set(call, ms >= 5000 ? 1e9 : ms); }');
+  await lab.open('#/raft/election-and-write');
+  const early = await pressAndCrash(lab);
+  await expect(lab.root).toHaveAttribute('data-host', 'in-place');
+  release();
+  await lab.waitForWorkers();
+  await lab.press('.');
+  await expect(lab.root).toHaveAttribute('data-workers', '3');
+  await elsewhere(browser, async (other) => {
+    await other.open('#/raft/election-and-write');
+    await other.waitForWorkers();
+    expect(await pressAndCrash(other)).toBe(early);
+  });
 });

@@ -49,6 +49,7 @@ async function headlineFigures(inPage: InPage, plugin: ProtocolPlugin): Promise<
 /** Measures events per second with one worker per node, and the longest task that blocks the page. */
 async function flatOut(page: Page): Promise<readonly Figure[]> {
   await page.goto(SITE);
+  await page.locator('html[data-host=workers]').waitFor();
   await page.waitForFunction(() => Number(document.documentElement.dataset['seq']) > 10);
   const longest = await page.evaluate(async () => {
     const tasks: number[] = [0];

@@ -47,7 +47,7 @@ export interface Part {
 /** The id of the element in `index.html` that holds the `Preloads`. */
 export const PRELOADS_ID = 'preloads';
 
-/** Tells the script in `index.html` the name of the address's subject, or null if it has none. */
+/** Tells the script in `index.html` that the frame has arrived. Its detail is the address's subject, or null. */
 export const SUBJECT_EVENT = 'lab-subject-found';
 
 export interface Preloads {

@@ -1,5 +1,5 @@
 /**
- * The script at the end of `index.html`, which requests all the files that the address needs before any other script has
+ * The script at the end of `index.html`, which requests all the files for the address's first picture before any other script has
  * arrived. Otherwise each file would have to arrive before the page learns of the next. `tools/site/preloads.ts` bundles it
  * and writes its table. Failures are left to the code that needs the file.
  */
@@ -10,7 +10,9 @@ import { fromBase64url } from '#app/share/base64url.ts';
 import { findFirstLanguage, splitLanguage } from '#app/site/address/link-language.ts';
 import { parseScenarioAddress } from '#app/site/address/site-address.ts';
 import { DEFAULT_PREFERENCES } from '#app/state.ts';
-import { PRELOADS_ID, SUBJECT_EVENT, type Preloads } from '#hosts/offline/site.ts';
+import { PRELOADS_ID, SUBJECT_EVENT, type Part, type Preloads } from '#hosts/offline/site.ts';
+
+type Priority = 'high' | 'low';
 
 const DIGEST_BYTES = 4;
 
@@ -22,18 +24,27 @@ provideTranslations(Object.fromEntries(languages.map((tag) => [tag, () => Promis
 const language = findFirstLanguage(embedded ? DEFAULT_PREFERENCES : storedPreferences(), embedded);
 const requested = new Set<number>();
 
-/** `subject` is null for a page, and undefined if it is not known yet. */
-function preload(subject: string | null | undefined): void {
+/** `subject` is null for a page, and undefined if it is not known. */
+function findRules(subject: string | null | undefined): Preloads['rules'] {
   const fragment = withDefaultDrawers(splitLanguage(location.hash).rest);
   const addresses = [fragment, subject === null ? 'no subject' : `#/${subject ?? ''}/${fragment}`];
-  const matching = rules.filter(([pattern]) => addresses.some((address) => new RegExp(pattern).test(address)));
-  const requestPageFiles = (isLate: boolean): void => {
-    for (const [, { page, translations }] of matching.filter(([, , late = false]) => late === isLate))
-      for (const index of [...page, ...(translations[language] ?? [])]) request(index, isLate ? 'low' : 'high', true);
-  };
-  requestPageFiles(false);
-  for (const [, { workers }] of matching) for (const index of workers) request(index, 'low', false);
-  requestPageFiles(true);
+  return rules.filter(([pattern]) => addresses.some((address) => new RegExp(pattern).test(address)));
+}
+
+function requestForPage({ page, translations }: Part, priority: Priority): void {
+  for (const index of [...page, ...(translations[language] ?? [])]) request(index, priority, true);
+}
+
+function preloadFirstPicture(subject: string | null | undefined): void {
+  for (const [, part, isLate] of findRules(subject)) if (isLate !== true) requestForPage(part, 'high');
+}
+
+/** These wait until the frame has arrived, because many servers ignore priorities and would let them delay it. */
+function preloadRest(subject: string | null): void {
+  preloadFirstPicture(subject);
+  const parts = findRules(subject).map(([, part]) => part);
+  for (const index of parts.flatMap(({ workers }) => workers)) request(index, 'low', false);
+  for (const part of parts) requestForPage(part, 'low');
 }
 
 /** A link without `open=` opens the Timeline, unless it names a mode or the screen has no room (`screen-place.ts`). */
@@ -43,7 +54,7 @@ function withDefaultDrawers(fragment: string): string {
   return isPlain && hasRoom ? `${fragment}&open=timeline` : fragment;
 }
 
-function request(index: number, priority: 'high' | 'low', isForPage: boolean): void {
+function request(index: number, priority: Priority, isForPage: boolean): void {
   if (requested.has(index)) return;
   requested.add(index);
   const href = new URL(files[index]!, location.href).href;
@@ -79,6 +90,6 @@ async function readSubjectOfLink(packed: string): Promise<string | undefined> {
 
 // The live page has no address, and loads its own code.
 if (!query.has('live')) {
-  addEventListener(SUBJECT_EVENT, (event) => preload((event as CustomEvent<string | null>).detail));
-  void findSubject(splitLanguage(location.hash).rest).then(preload);
+  addEventListener(SUBJECT_EVENT, (event) => preloadRest((event as CustomEvent<string | null>).detail));
+  void findSubject(splitLanguage(location.hash).rest).then(preloadFirstPicture);
 }
