@@ -1,5 +1,6 @@
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import type { Host } from '#hosts/nodes/host.ts';
+import type { OpenedHost } from '#hosts/nodes/open-host.ts';
 import { begin } from '#kernel/begin.ts';
 import { apply, compute } from '#kernel/kernel.ts';
 import { addLanguage } from '#model/language.ts';
@@ -48,4 +49,40 @@ test('the reason why a node in a worker rejected a command can be translated, an
   expect(effects).toEqual(apply(raft.protocol, branch.scenario, world, choice).effects);
   const [why] = effects.flatMap((effect) => (effect.type === 'note' ? [effect.with['why'] as Sentence] : []));
   expect(sentenceIn(why!, MARKED)).toMatch(/^⟦.*fetch.*⟧$/);
+});
+
+test('a run steps on the main thread until its postponed workers are ready, and in them afterwards', async () => {
+  const { scenario } = raft.scenarios[0]!;
+  const execute = vi.fn<Host['execute']>((call, world) => copyingHost.execute(call, world));
+  const requests: ((opened: OpenedHost) => void)[] = [];
+  const openHost = () => new Promise<OpenedHost>((resolve) => requests.push(resolve));
+  const run = new Run(openHost, raft, scenario, null, { replaced() {}, hostLost() {} });
+  run.postponeWorkers();
+  await run.restartFrom(scenario);
+  expect(requests).toHaveLength(0);
+  const starting = run.startWorkers();
+  await run.step();
+  expect(run.store.getState()).toMatchObject({ cursor: 1, host: { kind: 'in-place' } });
+  requests[0]!({ host: { ...copyingHost, execute }, fallback: null });
+  await starting;
+  await run.step();
+  expect(run.store.getState()).toMatchObject({ cursor: 2, host: { kind: 'workers' } });
+  expect(execute).toHaveBeenCalledOnce();
+});
+
+test('postponed workers are closed if another run has opened before they are ready', async () => {
+  const { scenario } = raft.scenarios[0]!;
+  const [late, current] = [vi.fn<() => void>(), vi.fn<() => void>()];
+  const requests: ((opened: OpenedHost) => void)[] = [];
+  const openHost = () => new Promise<OpenedHost>((resolve) => requests.push(resolve));
+  const run = new Run(openHost, raft, scenario, null, { replaced() {}, hostLost() {} });
+  run.postponeWorkers();
+  await run.restartFrom(scenario);
+  const [starting, opening] = [run.startWorkers(), run.restartFrom(scenario)];
+  requests[1]!({ host: { ...copyingHost, dispose: current }, fallback: null });
+  await opening;
+  requests[0]!({ host: { ...copyingHost, dispose: late }, fallback: null });
+  await starting;
+  expect(late).toHaveBeenCalledOnce();
+  expect(current).not.toHaveBeenCalled();
 });
