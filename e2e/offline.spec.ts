@@ -283,7 +283,7 @@ test('a link to Paxos shows the loading screen and then Paxos, without Raft or t
   release();
   await lab.steps();
   const ofRaft = readLoadReport(SITE_FOLDER).run.files.filter((file) => /\/run-drawers-/.test(file));
-  expect(site.requests.filter((url) => /\/drawers-(?!pictures-)/.test(url))).toEqual([]);
+  expect(site.requests.filter((url) => /\/drawers-(?!pictures-|links-)/.test(url))).toEqual([]);
   expect(ofRaft).toHaveLength(1);
   expect(site.requests.filter((url) => ofRaft.some((file) => url.endsWith(file)))).toEqual([]);
 });

@@ -58,7 +58,7 @@ export async function closeBrowser(): Promise<void> {
 /** Opens a tab that shows a built-in protocol. */
 export async function openTab(): Promise<{ readonly lab: Lab; readonly plugins: readonly PluginSource[] }> {
   const lab = await idleLab(skeleton, skeleton.scenarios[0]!.scenario);
-  return { lab, plugins: [{ name: skeleton.protocol.name, load: async () => skeleton }, ownSourceOfPage(() => lab)] };
+  return { lab, plugins: [{ name: skeleton.protocol.name, load: async () => skeleton }, ownSourceOfPage(lab)] };
 }
 
 /** Replaces the editor's text and presses Run. */

@@ -8,12 +8,11 @@ import type { PluginSource } from '#model/plugin.ts';
 
 const consent = () => import('./consent.ts');
 
-/** `labOf` is a function because the list of sources is needed before the lab exists. */
-export function ownSourceOfPage(labOf: () => Lab): PluginSource {
+export function ownSourceOfPage(lab: Lab): PluginSource {
   return {
     name: OWN_PREFIX,
     unlisted: true,
-    load: async (name = OWN_PREFIX) => (await consent()).loadWithConsent(labOf(), name.slice(OWN_PREFIX.length)),
-    tryRun: async (trace) => (await consent()).trySharedRun(labOf(), trace),
+    load: async (name = OWN_PREFIX) => (await consent()).loadWithConsent(lab, name.slice(OWN_PREFIX.length)),
+    tryRun: async (trace) => (await consent()).trySharedRun(lab, trace),
   };
 }
