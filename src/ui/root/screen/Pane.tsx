@@ -1,5 +1,6 @@
 /** The area in which text scrolls instead of resizing the stage. Its foot fades out while more follows. */
 import { useEffect, useRef, type ReactNode } from 'react';
+import { markOverflow, watchEnd } from '#ui/shared/scroll-end.ts';
 import styles from './screen.module.css';
 
 export function Pane({ children }: { readonly children: ReactNode }) {
@@ -15,24 +16,11 @@ export function Pane({ children }: { readonly children: ReactNode }) {
   );
 }
 
-/** The margin ignores an overflow that is only padding. */
-function markOverflow(pane: HTMLElement): () => void {
-  return watchEnd(pane, '6px', (isHidden) => pane.toggleAttribute('data-more', isHidden));
-}
-
 /** Even a few hidden pixels can be part of a line. */
 function allowKeyboardScrolling(pane: HTMLElement): () => void {
   return watchEnd(pane, '1px', (isHidden) => {
     pane.tabIndex = isHidden || pane.scrollTop > 0 ? 0 : -1;
   });
-}
-
-/** Watches the empty last child. */
-function watchEnd(pane: HTMLElement, rootMargin: string, onChange: (isHidden: boolean) => void): () => void {
-  const options = { root: pane, rootMargin };
-  const observer = new IntersectionObserver((entries) => onChange(!entries.at(-1)!.isIntersecting), options);
-  observer.observe(pane.lastElementChild!);
-  return () => observer.disconnect();
 }
 
 function rewindAtNewSentence(pane: HTMLElement): () => void {

@@ -3,6 +3,7 @@ import { ChevronRight, X, type LucideIcon } from 'lucide-react';
 import { useEffect, useRef, type ReactNode } from 'react';
 import { useMedia } from '#ui/shared/hooks/use-media.ts';
 import { commonStrings } from '#ui/shared/strings/en.ts';
+import { markOverflow } from '#ui/shared/scroll-end.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { useStrings } from '#ui/shared/use-lab.ts';
 import type { Tone } from './Headline.tsx';
@@ -43,6 +44,7 @@ export function Panel({ settings, drawers, open, onOpen }: PanelProps) {
     if (open !== null && !panel.current!.contains(document.activeElement)) panel.current!.focus();
     panel.current!.scrollTop = 0;
   }, [open]);
+  useEffect(() => markOverflow(panel.current!), []);
   const label = drawer?.label ?? settings.label;
   return (
     <section ref={panel} className={styles.panel} aria-label={label} tabIndex={-1} data-part="panel">
@@ -65,6 +67,7 @@ export function Panel({ settings, drawers, open, onOpen }: PanelProps) {
         )}
       </div>
       {drawer === undefined ? settings[isMain ? 'main' : 'all'] : <div key={drawer.id}>{drawer.content}</div>}
+      <div />
     </section>
   );
 }
