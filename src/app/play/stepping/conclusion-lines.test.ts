@@ -24,6 +24,11 @@ test('an answer and an essential fact are shown even where there is no room', ()
   expect(lines).toMatchObject({ facts: [essential], answer, reasons: ['first'] });
 });
 
+test('a question above the headline and a fact leave no line for the hint about heartbeats', () => {
+  const room = { question: 'Is it?', hasIdleHint: true };
+  expect(chooseLines(conclusionWith([first], 'answer'), room).showsIdleHint).toBe(false);
+});
+
 test.each([
   ['one fact', conclusionWith([first]), {}, true],
   ['two facts', conclusionWith([first, second]), {}, false],

@@ -39,9 +39,9 @@ export function chooseLines<F extends Fact>(
     .filter((fact) => fact !== answer)
     .filter(({ isEssential }, index) => index < room || isEssential);
   const shown = answer === undefined ? facts : [...facts, answer];
-  const free = (isCompact ? 1 : MOST_LINES) - shown.length - Number(isPoint);
+  const free = (isCompact ? 1 : MOST_LINES) - shown.length - Number(isPoint) - Number(isAnswered && !isCompact);
   const showsIdleHint = hasIdleHint && free > 0;
-  const hasFreeLine = free - Number(showsIdleHint) - Number(isAnswered && !isCompact) > 0;
+  const hasFreeLine = free > Number(showsIdleHint);
   return { facts, answer, showsIdleHint, hasFreeLine, reasons: listReasons(conclusion, shown) };
 }
 
