@@ -3,7 +3,7 @@ import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { RuleId } from '#model/protocol.ts';
 import { listedScenarios, type ScenarioPreset } from '#model/scenario-preset.ts';
 
-export type RuleScenario = ScenarioPreset & { readonly violates: string };
+type RuleScenario = ScenarioPreset & { readonly violates: string };
 
 /** The scenarios that switch off only this rule and violate a property, in the order of the picker. */
 export function scenariosOfRule(plugin: ProtocolPlugin, rule: RuleId): readonly RuleScenario[] {
