@@ -9,15 +9,21 @@ export function abbreviateText(text: string): string {
 }
 
 /** Prints the value as JSON. A long object or list keeps the first entries that fit, as in `{"x":"1",…}`. */
-export function abbreviateJson(value: Plain): string {
+export function abbreviateJson(value: Plain, room = MAX_VALUE_LENGTH): string {
   const whole = JSON.stringify(value);
-  if (whole.length <= MAX_VALUE_LENGTH) return whole;
+  if (whole.length <= room) return whole;
   if (value === null || typeof value !== 'object') return abbreviateText(whole);
-  let kept = '';
-  for (const [key, one] of Object.entries(value)) {
-    const entry = `${Array.isArray(value) ? '' : `${JSON.stringify(key)}:`}${JSON.stringify(one)},`;
-    if (kept.length + entry.length > MAX_VALUE_LENGTH) break;
-    kept += entry;
+  const entries = Object.entries(value);
+  const kept: string[] = [];
+  for (const [key, one] of entries) {
+    const label = Array.isArray(value) ? '' : `${JSON.stringify(key)}:`;
+    const left = room - `{${kept.join()}${label}}`.length;
+    if (JSON.stringify(one).length < left) kept.push(label + JSON.stringify(one));
+    else {
+      // Rather than nothing, it shows the beginning of the first entry.
+      if (kept.length === 0 && left > 0) kept.push(label + abbreviateJson(one, left));
+      break;
+    }
   }
-  return `${whole[0]}${kept}…${whole.at(-1)}`;
+  return `${whole[0]}${[...kept, ...(kept.length < entries.length ? ['…'] : [])].join()}${whole.at(-1)}`;
 }

@@ -73,8 +73,13 @@ test('a long value keeps its first entries, and is complete in JSON', async () =
     .map((key, index) => `${1_000 + 100 * index}ms write ${key} = ${index}`)
     .join('; ');
   const line = `run raft --servers 1 --until 2s --plan "${plan}"`;
-  expect((await lab(line)).out).toContain('stateMachine {"a":"0","b":"1","c":"2","d":"3","e":"4",…}');
+  expect((await lab(line)).out).toContain('stateMachine {"a":"0","b":"1","c":"2","d":"3",…}');
   expect(Object.keys(JSON.parse((await lab(`${line} --json`)).out).nodes.n1.stateMachine)).toHaveLength(8);
+});
+
+test('a lock’s row keeps its owner, although the whole row is too long', async () => {
+  const { out } = await lab('run row-lock --plan "1s request c1 lock x" --until 2s');
+  expect(out).toContain('rows {"x":{"owner":{"client":"c1",…},…}}');
 });
 
 test('a property has nothing to check, unless a fault keeps it from being checked', async () => {

@@ -44,7 +44,7 @@ test(
     expect([code, violation, runs]).toEqual([0, null, 4]);
     expect(coverage.fired.length).toBeGreaterThan(10);
     expect((await call('fuzz paxos --seeds 1 --workers 1')).out).toMatch(
-      /^Paxos: 1 runs, \d+ events, .*\n1 run ended with a client’s audit.\nno violation was found\nnot checked, because no run exercised them: DecidedInTime, LearnedInTime\ncoverage: \d+ of \d+ notes occurred/,
+      /^Paxos: 1 run, \d+ events, .*\n1 run ended with a client’s audit.\nno violation was found\nnot checked, because no run exercised them: DecidedInTime, LearnedInTime\ncoverage: \d+ of \d+ notes occurred/,
     );
   },
 );
