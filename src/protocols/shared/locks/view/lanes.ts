@@ -62,8 +62,9 @@ export function lanesOf(scene: Scene, since: Millis): readonly LockLane[] {
     ]);
     // Until a client asks for a lock, only the first one's rows show what the chart is for.
     const isUser = users.size === 0 ? client === cluster.clients[0] : users.has(client);
-    const shown = isUser || outages(client).length > 0 ? rows : [];
     const lines = scene.service.keepAlives?.(scene.observed, client);
+    // An outage is drawn below a row.
+    const shown = isUser || (!lines?.length && outages(client).length > 0) ? rows : [];
     if (lines === undefined || shown.length + lines.length === 0) return lane(client, shown);
     // KeepAlives belong to the session, so they are drawn once, however many locks it holds.
     const between = { label: scene.strings.rows.keepAlives, bars: [], marks: [], lines: recent(lines) };
