@@ -70,7 +70,7 @@ export type Whole = Extract<Opened, { readonly plugin: object }> & {
 /** Opens a link or file. Throws BadInput if it cannot be loaded. A table is read as a start of `plugin`, if that is given. */
 export async function openScenario(context: Context, word: string, plugin?: ProtocolPlugin): Promise<Whole> {
   const whole = await readScenario(context, word, plugin?.startModel && plugin.protocol.name);
-  for (const line of await describeStart(whole.plugin, whole.shared.trace.scenario)) context.warn(line);
+  for (const line of await describeStart(whole.plugin, whole.shared)) context.warn(line);
   const { scenario } = whole.shared.trace;
   const warning = (await startWarning(whole.plugin, scenario)) ?? (await originWarning(whole.plugin, scenario));
   if (warning !== null) context.warn(warning[LANGUAGE]);

@@ -3,7 +3,7 @@ import { branchToAsk, loadAsker } from '#app/play/ask/answer.ts';
 import type { Inquiry } from '#app/play/ask/inquiry.ts';
 import { assumesSize, findSizeWithWitness } from '#app/play/ask/sizes.ts';
 import { askStrings } from '#app/play/ask/strings/en.ts';
-import { factsLeftOutOf } from '#app/share/start-notes.ts';
+import { factsLeftOutOf } from '#app/share/left-out-facts.ts';
 import { traceUntil, type Scenario } from '#model/trace.ts';
 import type { AskAnswer } from './ask-types.ts';
 import { LANGUAGE } from './input.ts';

@@ -5,11 +5,9 @@ import { readTable } from '#app/play/start/table/read-table.ts';
 import { pluginNamed } from '#app/plugins/plugins.ts';
 import { assemble } from '#app/share/scenario.ts';
 import type { Shared } from '#app/share/shared.ts';
-import { startNotes } from '#app/share/start-notes.ts';
 import { envOf } from '#kernel/initial-world.ts';
 import type { PluginSource, ProtocolPlugin } from '#model/plugin.ts';
 import { MAX_INITIAL_ENTRIES, type DiskFields } from '#model/start.ts';
-import type { Scenario } from '#model/trace.ts';
 import { BadInput } from './bad-input.ts';
 import { badInputOf, LANGUAGE, readText, strings } from './input.ts';
 
@@ -41,17 +39,20 @@ export async function openTable(
     const { line } = table.sources[scenario.servers.indexOf(problem.cells[0]![0])]!;
     throw new BadInput(`${where}:${line}: ${problem.text[LANGUAGE]}`);
   }
-  startNotes.set(scenario, [...table.notes, ...assumed]);
+  const provenance = { startNotes: [...table.notes, ...assumed] };
   return {
     plugin,
-    shared: { trace: { version: 1, scenario, script: [], length: 0 }, position: 0, checksum: null },
+    shared: { trace: { version: 1, scenario, script: [], length: 0 }, position: 0, checksum: null, provenance },
     names: table.sources.map(({ name }) => name),
   };
 }
 
 /** If the lab had to interpret a file: what it read, assumed and left out, and then one line per server. */
-export async function describeStart(plugin: ProtocolPlugin, scenario: Scenario): Promise<readonly string[]> {
-  const notes = startNotes.get(scenario);
+export async function describeStart(
+  plugin: ProtocolPlugin,
+  { trace: { scenario }, provenance }: Shared,
+): Promise<readonly string[]> {
+  const notes = provenance?.startNotes;
   if (notes === undefined) return [];
   if (plugin.startModel === undefined) return notes.map((note) => note[LANGUAGE]);
   const model = await plugin.startModel();

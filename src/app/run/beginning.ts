@@ -26,6 +26,7 @@ export function beginning(plugin: ProtocolPlugin, scenario: Scenario, source: Sc
     scenarioId,
     original,
     about: '',
+    provenance: {},
     property: propertyViolatedBy(plugin, scenarioId),
     branches: [branch],
     branch,

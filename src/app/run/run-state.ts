@@ -9,6 +9,7 @@ import type { LinkId, PacketId } from '#model/ids.ts';
 import type { Refusal } from '#model/refusal.ts';
 import type { Scenario } from '#model/trace.ts';
 import type { Moment } from '#model/world.ts';
+import type { Provenance } from '#app/share/provenance.ts';
 import { isAttached, type Branch, type BranchId } from './branch.ts';
 import type { LiveState } from './live-state.ts';
 
@@ -26,7 +27,7 @@ export type Selection =
 /** A position for undo and redo. Restoring it truncates the branches to their earlier lengths. */
 export type Waypoint = Pick<
   RunState,
-  'branches' | 'branch' | 'length' | 'cursor' | 'time' | 'scenarioId' | 'original' | 'about' | 'property'
+  'branches' | 'branch' | 'length' | 'cursor' | 'time' | 'scenarioId' | 'original' | 'about' | 'provenance' | 'property'
 > & {
   /** Brings back the conclusion, or whatever else the screen showed in place of the round. */
   readonly restoreNarration?: (() => void) | undefined;
@@ -49,6 +50,8 @@ export interface RunState {
   readonly original: Original;
   /** The plain-text description from the run's file, or ''. */
   readonly about: string;
+  /** Like `about`, it lasts until another scenario is opened. */
+  readonly provenance: Provenance;
   /**
    * The property that the scenario demonstrates. Playback stops only at violations of it, or at any violation if this
    * is null.

@@ -13,18 +13,30 @@ export function waypointOf({
   scenarioId,
   original,
   about,
+  provenance,
   property,
 }: RunState): Waypoint {
-  return { branches, branch, length: branch.moments.length, cursor, time, scenarioId, original, about, property };
+  return {
+    branches,
+    branch,
+    length: branch.moments.length,
+    cursor,
+    time,
+    scenarioId,
+    original,
+    about,
+    provenance,
+    property,
+  };
 }
 
 /** What changes in the run's state when it returns to a waypoint, apart from the cursor and the time. */
 export function changeTo(waypoint: Waypoint, now: RunState): Partial<RunState> {
-  const { branches: all, branch, length, scenarioId, original, about, property } = waypoint;
+  const { branches: all, branch, length, scenarioId, original, about, provenance, property } = waypoint;
   const whole = branch.moments.length > length ? cutAfter(branch, length - 1) : branch;
   const branches = all.map((other) => (other.id === whole.id ? whole : other));
   const selection = all[0]!.moments[0] === now.branches[0]!.moments[0] ? now.selection : null;
-  return { branches, branch: whole, branchId: whole.id, scenarioId, original, about, property, selection };
+  return { branches, branch: whole, branchId: whole.id, scenarioId, original, about, provenance, property, selection };
 }
 
 /** Restarting a large run must free memory, so Undo then returns to that run but not to earlier ones. */

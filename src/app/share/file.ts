@@ -12,8 +12,15 @@ import { parseChecked, plain } from './checked.ts';
 import { runsIn } from './fence.ts';
 import { NEWEST_FORMAT, writtenScenario } from './format.ts';
 import { describeNearestValues } from './nearest-values.ts';
-import { startNotes } from './start-notes.ts';
-import { notOpened, openParsed, type Opened, type ParsedRun, type ScriptLine, type Shared } from './shared.ts';
+import {
+  notOpened,
+  openParsed,
+  withStartNotes,
+  type Opened,
+  type ParsedRun,
+  type ScriptLine,
+  type Shared,
+} from './shared.ts';
 import type { LoadError } from './strings/load-error.ts';
 import { detailed } from './strings/strings.ts';
 
@@ -97,10 +104,8 @@ export async function readFile(plugins: readonly PluginSource[], text: string): 
   if ('kind' in said) return notOpened(said);
   const opened = await openParsed(plugins, said);
   if (opened.plugin === null) return opened;
-  const { scenario } = opened.shared.trace;
-  const notes = describeNearestValues(opened.plugin.protocol, said.parts.settings);
-  if (notes.length > 0) startNotes.set(scenario, [...notes, ...(startNotes.get(scenario) ?? [])]);
-  return said.about === '' ? opened : { ...opened, shared: { ...opened.shared, about: said.about } };
+  const shared = withStartNotes(opened.shared, describeNearestValues(opened.plugin.protocol, said.parts.settings));
+  return { ...opened, shared: said.about === '' ? shared : { ...shared, about: said.about } };
 }
 
 function toSaid(form: v.InferOutput<typeof FileForm>): (ParsedRun & { readonly about: string }) | LoadError {

@@ -4,15 +4,15 @@ import type { Origin } from './origin.ts';
 import { relevantCorrections } from '#model/network-corrections.ts';
 import type { PluginSource, ProtocolPlugin } from '#model/plugin.ts';
 import type { Millis } from '#model/protocol.ts';
+import type { Sentence } from '#model/sentence.ts';
 import { parse } from '#model/text.ts';
 import type { Scenario, Scripted, Trace } from '#model/trace.ts';
 import { LIMITS } from '#model/world.ts';
 import { correctionsAfter, NEWEST_FORMAT } from './format.ts';
-import type { OmittedFixes } from './old-format.ts';
+import type { OmittedFixes, Provenance } from './provenance.ts';
 import { assemble, problemIn, wholeNumber, type ScenarioParts } from './scenario.ts';
 import type { LoadError } from './strings/load-error.ts';
 import { detailed } from './strings/strings.ts';
-import { startNotes } from './start-notes.ts';
 import { completeStart } from './complete-start.ts';
 
 /**
@@ -61,6 +61,7 @@ export interface Shared {
   readonly checksum: string | null;
   /** A free-text description. Only files have one. */
   readonly about?: string;
+  readonly provenance?: Provenance;
   /** The checkpoint from which the trace counts its events. Links and files always count from the start. */
   readonly origin?: Origin | undefined;
 }
@@ -91,6 +92,13 @@ export interface ParsedRun {
   readonly position: number;
 }
 
+/** Puts the notes before those that the run already has. */
+export function withStartNotes(shared: Shared, notes: readonly Sentence[]): Shared {
+  if (notes.length === 0) return shared;
+  const { provenance } = shared;
+  return { ...shared, provenance: { ...provenance, startNotes: [...notes, ...(provenance?.startNotes ?? [])] } };
+}
+
 export function notOpened(loadError: LoadError): Opened {
   return { plugin: null, shared: null, loadError };
 }
@@ -113,12 +121,12 @@ export async function openParsed(
   if (start !== null && 'kind' in start) return notOpened(start);
   const { scenario: written, loadErrors } = assemble(plugin, start?.parts ?? said.parts, said.format);
   const scenario = said.isScenario && said.format >= 6 ? await completeStart(plugin, written) : written;
-  if (start?.notes.length) startNotes.set(scenario, start.notes);
+  const withNotes = (shared: Shared): Shared => withStartNotes(shared, start?.notes ?? []);
   const [first] = loadErrors;
   if (first !== undefined) {
     return {
       plugin,
-      shared: { trace: { version: 1, scenario, script: [], length: 0 }, position: 0, checksum: null },
+      shared: withNotes({ trace: { version: 1, scenario, script: [], length: 0 }, position: 0, checksum: null }),
       loadError: first,
     };
   }
@@ -133,7 +141,11 @@ export async function openParsed(
   const fixes = omittedFixes(plugin, said, scenario);
   return {
     plugin,
-    shared: { trace, position: Math.min(position, length), checksum: found.length > 0 ? null : said.checksum },
+    shared: withNotes({
+      trace,
+      position: Math.min(position, length),
+      checksum: found.length > 0 ? null : said.checksum,
+    }),
     loadError: found[0] ?? null,
     ...(fixes === null ? {} : { omittedFixes: fixes }),
   };

@@ -3,7 +3,6 @@
  * @module-tag slow
  */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { runTitles } from '#app/plugins/run-titles.ts';
 import { linkTo, openFragment } from '#app/site/address/address.ts';
 import { exportNames, exportRun } from '#app/site/exports/export-run.ts';
 import type { Lab } from '#app/lab.ts';
@@ -191,7 +190,7 @@ test('a failed test opens at its violation, and Run then repeats it with the cor
   expect(lab.store.getState().branch.checkStates[cursor]!.violated).toEqual([]);
   await openFailure(editor, source, results[1]!.failure!.trace!, 'Busy', cursor - 1);
   const opened = lab.store.getState();
-  expect([opened.cursor, runTitles.get(opened.branch.scenario)]).toEqual([cursor - 1, 'Busy']);
+  expect([opened.cursor, opened.provenance.testTitle]).toEqual([cursor - 1, 'Busy']);
 });
 
 test('a served file runs after every save, and a problem with it is shown until the next one', async () => {

@@ -1,6 +1,5 @@
 /** The editor's Tests tab: runs the tests in a worker, and opens the run of one that failed. */
 import { controllerOf } from '#app/play/stepping/controller.ts';
-import { runTitles } from '#app/plugins/run-titles.ts';
 import { failureText, hintText } from '#app/plugins/test-failure.ts';
 import { getOwn } from '#base/own.ts';
 import { describeCoverage, summariseCoverage } from '#checks/verify/coverage.ts';
@@ -117,9 +116,9 @@ export async function openFailure(
   editor.markRun(source);
   controllerOf(lab).enter();
   editor.store.setState({ isLarge: false, ...(event !== undefined && { tab: 'code' }) });
-  runTitles.set(trace.scenario, title);
   // A test may be one of the file's scenarios. Run then follows edits of its plan.
   const textOf = ({ plan, off, servers }: Scenario): string => JSON.stringify([plan, off, servers]);
   const preset = plugin.scenarios.find(({ scenario }) => textOf(scenario) === textOf(trace.scenario));
-  await lab.openShared(plugin, { trace, position: event ?? trace.length, checksum: null }, preset?.id ?? null);
+  const shared = { trace, position: event ?? trace.length, checksum: null, provenance: { testTitle: title } };
+  await lab.openShared(plugin, shared, preset?.id ?? null);
 }

@@ -1,7 +1,7 @@
 /** Says whether a protocol can produce a scenario's initial disks. It plans a run, but does not play it. */
 import { dependsOnSize, findWorkingSize, type WorkingSize } from '#app/play/start/larger.ts';
 import { reasonText } from '#app/play/start/warning.ts';
-import { factsLeftOutOf } from '#app/share/start-notes.ts';
+import { factsLeftOutOf } from '#app/share/left-out-facts.ts';
 import { joinSentences, withFullStop } from '#base/prose.ts';
 import { envOf } from '#kernel/initial-world.ts';
 import type { Language } from '#model/language.ts';

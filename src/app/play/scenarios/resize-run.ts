@@ -7,7 +7,7 @@ import { foundersOf, listsMembers, withClusterSize } from '#app/play/start/clust
 import { emptyDiskOf } from '#app/play/start/larger.ts';
 import { startNodes } from './open-scenario.ts';
 import { completeStart } from '#app/share/complete-start.ts';
-import { keepLeftOutFacts } from '#app/share/start-notes.ts';
+import { keepLeftOutFacts } from '#app/share/left-out-facts.ts';
 import { canonical } from '#base/fingerprint.ts';
 import { joinSentences } from '#base/prose.ts';
 import { envOf } from '#kernel/initial-world.ts';

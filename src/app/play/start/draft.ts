@@ -14,7 +14,7 @@ import {
 } from '#model/start.ts';
 import type { Scenario } from '#model/trace.ts';
 import { isEmptyRow, readRow, toHalfWidth, writeRow } from './row-text.ts';
-import { leftOutFacts } from '#app/share/start-notes.ts';
+import { leftOutFacts } from '#app/share/left-out-facts.ts';
 import { tableSentence } from '#app/share/strings/en-table.ts';
 import { startStrings } from './strings/en.ts';
 import { reasonText } from './warning.ts';

@@ -2,7 +2,7 @@ import { formatNumber } from '#base/english.ts';
 import type { Plain, Setting } from '#model/protocol.ts';
 import { allowsFractions } from '#model/setting-value.ts';
 import { explainRefusal } from '#model/strings/strings.ts';
-import type { OmittedFixes } from '#app/share/old-format.ts';
+import type { OmittedFixes } from '#app/share/provenance.ts';
 import type { LoadError, LoadErrorKind } from './load-error.ts';
 
 const loadErrors: {

@@ -8,7 +8,6 @@ import type { Lab } from '#app/lab.ts';
 import { controllerOf } from '#app/play/stepping/controller.ts';
 import { inWholeRun, renumberTrace } from '#app/share/origin.ts';
 import type { Link } from '#app/share/codec.ts';
-import { fixesOmittedFrom } from '#app/share/old-format.ts';
 import type { Opened, Shared } from '#app/share/shared.ts';
 import { signature } from '#app/share/signature.ts';
 import { appStrings } from '#app/strings/en.ts';
@@ -222,8 +221,8 @@ async function openWhatCanBe(
     report(opened.loadError, (kept) => kept.nothing);
     return false;
   }
-  const { plugin, shared } = opened;
-  if (opened.omittedFixes !== undefined) fixesOmittedFrom.set(shared.trace.scenario, opened.omittedFixes);
+  const { plugin, omittedFixes } = opened;
+  const shared = { ...opened.shared, provenance: { ...opened.shared.provenance, omittedFixes } };
   const place = placeIn(plugin, shared.trace.scenario, parameters.get('g'));
   const source =
     place?.scenarioId ?? originalNamed(plugin, parameters.get('story')) ?? scenarioIdOf(plugin, shared.trace.scenario);

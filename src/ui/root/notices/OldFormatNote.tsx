@@ -1,6 +1,6 @@
 /** Lists the fixes that a run from an old link or file lacks. For a saved run, the details are collapsed. */
 import { useState } from 'react';
-import type { OmittedFixes } from '#app/share/old-format.ts';
+import type { OmittedFixes } from '#app/share/provenance.ts';
 import { shareStrings } from '#app/share/strings/strings.ts';
 import { joinSentences } from '#base/prose.ts';
 import { useStrings } from '#ui/shared/use-lab.ts';

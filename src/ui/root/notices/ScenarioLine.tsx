@@ -1,7 +1,6 @@
 /** Shows the myth that the run disproves, or the description in an opened file until the user dismisses it. */
 import { Eye, X } from 'lucide-react';
 import { useState } from 'react';
-import { shownClaims } from '#ui/pages/course/claims/shown-claims.ts';
 import { GlossaryText } from '#ui/shared/glossary/GlossaryText.tsx';
 import { useComparison } from '#ui/shared/hooks/use-comparison.ts';
 import { lazyPart } from '#ui/shared/loading/lazy.tsx';
@@ -13,7 +12,7 @@ import styles from './Notices.module.css';
 const ClaimBar = lazyPart(async () => (await import('#ui/pages/course/claims/ClaimBar.tsx')).ClaimBar);
 
 export function ScenarioLine() {
-  const claim = useLabState(({ branches }) => shownClaims.get(branches[0]!.scenario));
+  const claim = useLabState(({ provenance }) => provenance.claim);
   return claim === undefined ? <AboutLine /> : <ClaimBar shown={claim} />;
 }
 

@@ -1,7 +1,6 @@
 /** Says what the lab assumed about the initial disks of the scenario on screen, and why no run can produce them. */
 import { useEffect, useState } from 'react';
 import { startWarning } from '#app/play/start/warning.ts';
-import { startNotes } from '#app/share/start-notes.ts';
 import { joinSentences } from '#base/prose.ts';
 import { errorSentence, sentenceIn, type Sentence } from '#model/sentence.ts';
 import { useLabState } from '#ui/shared/use-lab.ts';
@@ -14,12 +13,13 @@ export function StartNote() {
     scenario: branch.scenario,
     language,
   }));
+  const startNotes = useLabState(({ provenance }) => provenance.startNotes);
   const [notes, setNotes] = useState<readonly Sentence[]>([]);
   useEffect(() => {
     const show = (warning: Sentence | null): void =>
-      setNotes([...(startNotes.get(scenario) ?? []), ...(warning === null ? [] : [warning])]);
+      setNotes([...(startNotes ?? []), ...(warning === null ? [] : [warning])]);
     void startWarning(plugin, scenario).catch(errorSentence).then(show);
-  }, [plugin, scenario]);
+  }, [plugin, scenario, startNotes]);
   if (notes.length === 0) return null;
   return (
     <Note dismiss={() => setNotes([])}>

@@ -7,7 +7,7 @@ import { askStrings } from '#app/play/ask/strings/en.ts';
 import { witnessLink } from '#app/play/ask/witness-link.ts';
 import type { Lab } from '#app/lab.ts';
 import { countPresses, showMe } from '#app/play/show-me/show-me.ts';
-import { factsLeftOutOf } from '#app/share/start-notes.ts';
+import { factsLeftOutOf } from '#app/share/left-out-facts.ts';
 import { isUnspaced, joinSentences } from '#base/prose.ts';
 import type { Phrase } from '#model/question.ts';
 import { askingOf, type Asked } from '#ui/run/asking.ts';

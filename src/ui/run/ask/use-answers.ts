@@ -6,7 +6,7 @@ import { startSearching, type Search } from '#app/play/ask/search-job.ts';
 import { assumesSize, findSizeWithWitness } from '#app/play/ask/sizes.ts';
 import type { AskPhrase } from '#app/play/ask/strings/en.ts';
 import { firstBranch } from '#app/run/branch.ts';
-import { factsLeftOutOf, leftOutFacts } from '#app/share/start-notes.ts';
+import { factsLeftOutOf, leftOutFacts } from '#app/share/left-out-facts.ts';
 import { TextError } from '#model/sentence.ts';
 import type { Asked } from '#ui/run/asking.ts';
 

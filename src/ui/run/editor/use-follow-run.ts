@@ -5,19 +5,21 @@ import { useStore } from 'zustand';
 import type { Editor } from '#app/own/editor/editor.ts';
 import { handlersAt, handlersIn } from '#app/own/editor/handlers-run.ts';
 import { endOfStart } from '#app/narration/rounds/stops.ts';
-import { runTitles } from '#app/plugins/run-titles.ts';
 import { ownCode } from '#model/own-name.ts';
 import { useNow } from '#ui/run/now.ts';
 import { useRound } from '#ui/run/use-round.ts';
 import { useLabState } from '#ui/shared/use-lab.ts';
 import { markHandlers, scrollToHandler } from './mark-handlers.ts';
 
+const useIsFailedTest = (): boolean => useLabState(({ provenance }) => provenance.testTitle !== undefined);
+
 /** The handlers of the round on screen, or of the event if the run is paused between two rounds' ends. */
 function useHandlers(): { readonly seq: number; readonly handlers: readonly string[] } {
   const { branch, cursor } = useNow();
   const round = useRound().current?.round;
   const isPaused = useLabState(({ status }) => status === 'paused');
-  if (isPaused && (runTitles.has(branch.scenario) || cursor > (round?.to ?? endOfStart(branch))))
+  const isFailedTest = useIsFailedTest();
+  if (isPaused && (isFailedTest || cursor > (round?.to ?? endOfStart(branch))))
     return { seq: cursor, handlers: handlersAt(branch, branch.moments[cursor]) };
   return { seq: round?.to ?? 0, handlers: round === undefined ? [] : handlersIn(branch, round) };
 }
@@ -27,7 +29,7 @@ export function useFollowRun(editor: Editor, view: RefObject<EditorView | null>,
   const running = useLabState(({ plugin }) => plugin.protocol.name);
   const key = useStore(editor.store, ({ document }) => document.key);
   const isShown = useStore(editor.store, ({ document, tab }) => tab === 'code' && document.text === ownCode(running));
-  const isFailedTest = useLabState(({ branch }) => runTitles.has(branch.scenario));
+  const isFailedTest = useIsFailedTest();
   const { seq, handlers } = useHandlers();
   const names = isShown ? handlers.join() : '';
   const followed = useRef({ running, seq: 0 });

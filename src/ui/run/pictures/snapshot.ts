@@ -9,7 +9,6 @@ import { loadLabSource } from '#app/play/diagram/lab-source.ts';
 import { loadStageView, type DiagramSource } from '#app/play/diagram/source.ts';
 import { controllerOf } from '#app/play/stepping/controller.ts';
 import { endingAt } from '#app/play/stepping/earlier-conclusions.ts';
-import { runTitles as givenTitles } from '#app/plugins/run-titles.ts';
 import type { TimelineState } from '#app/screen/timeline.ts';
 import { linkTo } from '#app/site/address/address.ts';
 import { joinSentences } from '#base/prose.ts';
@@ -119,9 +118,9 @@ async function loadRun(
 
 /** A scenario's title can give away the answer of a lesson or an exercise. */
 function titleOf(lab: Lab): string {
-  const { language, about, branch } = lab.store.getState();
+  const { language, about, branch, provenance } = lab.store.getState();
   const { activity, exercise, secrecy } = controllerOf(lab);
   if (activity.kind === 'lesson') return activity.player.lesson.title;
   if (secrecy !== null) return exercise?.exercise.title ?? '';
-  return about || findScenarioTitle(branch, language) || (givenTitles.get(branch.scenario) ?? '');
+  return about || findScenarioTitle(branch, language) || (provenance.testTitle ?? '');
 }

@@ -5,17 +5,20 @@
 import { X } from 'lucide-react';
 import { useState } from 'react';
 import type { Scenario } from '#model/trace.ts';
+import type { ClaimId } from '#app/learn/claims/claims.ts';
 import { claimStrings } from '#app/learn/claims/strings/en.ts';
+import type { ShownClaim } from '#app/share/provenance.ts';
 import { GlossaryText } from '#ui/shared/glossary/GlossaryText.tsx';
 import controls from '#ui/shared/theme/controls.module.css';
 import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import { showClaimCard } from '#ui/shared/claim-address.ts';
 import styles from './claims.module.css';
 import { RunButton } from './RunButton.tsx';
-import type { ShownClaim } from './shown-claims.ts';
 import { claimCardStrings } from './strings/en.ts';
 
-export function ClaimBar({ shown: { id, run, seq } }: { readonly shown: ShownClaim }) {
+export function ClaimBar({ shown }: { readonly shown: ShownClaim }) {
+  const { run, seq } = shown;
+  const id = shown.id as ClaimId;
   const lab = useLab();
   const strings = useStrings(claimCardStrings);
   const { claim, runs } = useStrings(claimStrings)[id];

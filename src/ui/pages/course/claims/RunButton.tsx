@@ -12,7 +12,6 @@ import { plugins } from '#ui/shared/loading/plugins.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { useLab, useStrings } from '#ui/shared/use-lab.ts';
 import styles from './claims.module.css';
-import { shownClaims } from './shown-claims.ts';
 import { claimCardStrings } from './strings/en.ts';
 
 /**
@@ -35,15 +34,20 @@ async function openRun(lab: Lab, id: ClaimId, run: string, evidence: RunEvidence
   const branch = await coming;
   const { language } = lab.store.getState();
   const { claim, runs } = claimStrings[language][id];
-  // Copy the scenario, because the picker may open the same one without the myth.
+  // A run keeps its provenance if the same scenario is opened again, but the picker must open it without the myth.
   const scenario = { ...branch.scenario };
   const seq = branch.moments.length - 1;
-  shownClaims.set(scenario, { id, run, seq });
   const about = claimCardStrings[language].about(claim, runs[run]!.shows);
   controllerOf(lab).enter();
   await lab.openShared(
     branch.plugin,
-    { trace: traceUntil(scenario, [], seq), position: seq, checksum: null, about },
+    {
+      trace: traceUntil(scenario, [], seq),
+      position: seq,
+      checksum: null,
+      about,
+      provenance: { claim: { id, run, seq } },
+    },
     null,
   );
 }

@@ -4,7 +4,7 @@ import { startNodes } from '#app/play/scenarios/open-scenario.ts';
 import { readRows, rowsOf, type Row, type StartContext } from '#app/play/start/draft.ts';
 import { endOfStart } from '#app/narration/rounds/stops.ts';
 import { controllerOf } from '#app/play/stepping/controller.ts';
-import { factsLeftOutOf } from '#app/share/start-notes.ts';
+import { factsLeftOutOf } from '#app/share/left-out-facts.ts';
 import type { Scenario } from '#model/trace.ts';
 import { useLab } from '#ui/shared/use-lab.ts';
 

@@ -1,8 +1,4 @@
-import type { Sentence } from '#model/sentence.ts';
 import type { Scenario } from '#model/trace.ts';
-
-/** What the lab assumed and left out when it read a scenario's start from a file. */
-export const startNotes = new WeakMap<Scenario, readonly Sentence[]>();
 
 /** What a table said about each server beyond its disk, such as `n1: commit 2`. No check sees it, and no link keeps it. */
 export const leftOutFacts = new WeakMap<Scenario, readonly (readonly string[])[]>();

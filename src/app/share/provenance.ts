@@ -1,0 +1,33 @@
+/** What is known about a run because of how it was opened. It does not affect the run, and no link or file keeps it. */
+import type { Plain } from '#model/protocol.ts';
+import type { Sentence } from '#model/sentence.ts';
+
+export interface Provenance {
+  /** The fixes that the run lacks because it came in an old format. */
+  readonly omittedFixes?: OmittedFixes | undefined;
+  /** What the lab assumed and left out when it read the start from a file or a table. */
+  readonly startNotes?: readonly Sentence[];
+  /** The title of the failed test whose run this is. */
+  readonly testTitle?: string;
+  /** The myth from whose card the run was opened. */
+  readonly claim?: ShownClaim;
+}
+
+export interface ShownClaim {
+  /** A `ClaimId`. */
+  readonly id: string;
+  readonly run: string;
+  /** The event at which the run was opened. */
+  readonly seq: number;
+}
+
+export interface OmittedFixes {
+  readonly format: number;
+  readonly newest: number;
+  /** Whether this is a scenario without events, whose format can simply be raised. */
+  readonly isScenario: boolean;
+  readonly rules: readonly string[];
+  /** How many corrections a scenario file lacks. A saved run mentions them only if it fails (`lab-bug.ts`). */
+  readonly corrections: number;
+  readonly settings: readonly { readonly key: string; readonly value: Plain; readonly current: Plain }[];
+}
