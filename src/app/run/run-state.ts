@@ -37,6 +37,8 @@ export type Waypoint = Pick<
 export interface Original {
   readonly scenarioId: string | null;
   readonly scenario: Scenario;
+  /** Set if the user typed it in the scenario dialog. Built-in and generated plans may have idle lines on purpose. */
+  readonly isTyped?: true;
 }
 
 /** Where a scenario comes from: the id of its preset, the original of which it is a variant, or null for neither. */

@@ -8,9 +8,6 @@ import type { Planned } from '#model/trace.ts';
 /** No link keeps this text. */
 export const typedLines = new WeakMap<Choice, string>();
 
-/** The plans that the user started from the scenario dialog. Built-in and generated plans may have idle lines on purpose. */
-export const typedPlans = new WeakSet<readonly Planned[]>();
-
 export function rememberTypedLine(planned: Planned, line: string): void {
   const [, choice] = planned;
   const nodes = 'node' in choice ? choice.node.split(',') : nodesOf(choice);

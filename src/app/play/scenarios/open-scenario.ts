@@ -79,10 +79,10 @@ function isRestart(lab: Lab, { id, scenario }: ScenarioPreset): boolean {
   return isSame && hasBegun && isWorthKeeping(state, controllerOf(lab).activity);
 }
 
-/** Opens a scenario of the user's own, paused and with its nodes running. */
+/** Opens a scenario that the user has typed, paused and with its nodes running. */
 export async function openPaused(lab: Lab, plugin: ProtocolPlugin, scenario: Scenario): Promise<void> {
   lab.pause();
-  await lab.open(plugin, scenario, null);
+  await lab.open(plugin, scenario, { scenarioId: null, scenario, isTyped: true });
   await startNodes(lab);
 }
 

@@ -2,7 +2,6 @@
 import { useState } from 'react';
 import { planWarningStrings } from '#app/play/plan-warnings/strings/en.ts';
 import { idleLinesAt } from '#app/run/idle-lines.ts';
-import { typedPlans } from '#app/share/typed-lines.ts';
 import { joinSentences } from '#base/prose.ts';
 import type { Scenario } from '#model/trace.ts';
 import { usePlanWarnings } from '#ui/run/dialogs/scenario/use-plan-warnings.ts';
@@ -16,8 +15,8 @@ export function PlanNote() {
   const { plugin, scenario } = useLabState(({ plugin, branch }) => ({ plugin, scenario: branch.scenario }));
   const strings = useStrings(planWarningStrings);
   const [doubt] = usePlanWarnings(plugin, scenario);
-  const idle = useLabState(({ branch, cursor }) => {
-    const lines = typedPlans.has(branch.scenario.plan) ? idleLinesAt(branch, cursor) : [];
+  const idle = useLabState(({ branch, cursor, original }) => {
+    const lines = original.isTyped ? idleLinesAt(branch, cursor) : [];
     // A client that is placed too early changes nothing, and the warning says what to write instead.
     const named = lines.filter(({ seq }) => doubt === undefined || branch.moments[seq]?.choice?.type !== 'client');
     return joinSentences(named.slice(-NAMED_LINES).map(({ line, why }) => strings.idle(line, why)));

@@ -7,7 +7,6 @@ import { openPaused } from '#app/play/scenarios/open-scenario.ts';
 import { derivedNodes } from '#app/play/start/resize.ts';
 import { controllerOf } from '#app/play/stepping/controller.ts';
 import { explain } from '#app/share/strings/strings.ts';
-import { typedPlans } from '#app/share/typed-lines.ts';
 import { withLabel } from '#base/prose.ts';
 import { LIMITS } from '#model/world.ts';
 import { shortName } from '#model/own-name.ts';
@@ -38,10 +37,7 @@ export function ScenarioDialog({ plan: given }: { readonly plan: string | undefi
     discardDraft(lab);
     lab.openDialog(null);
     void completeStart(typed.plugin, typed.scenario)
-      .then((scenario) => {
-        typedPlans.add(scenario.plan);
-        return openPaused(lab, typed.plugin, scenario);
-      })
+      .then((scenario) => openPaused(lab, typed.plugin, scenario))
       .then(() => controllerOf(lab).editStart(editedRow));
   };
   return (
