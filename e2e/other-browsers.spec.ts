@@ -26,6 +26,16 @@ const SUBJECTS = plugins.filter((one) => one.family !== 'locks' || one === first
 const attribute = (browser: OtherBrowser, name: string) =>
   browser.evaluate(`document.documentElement.dataset.${name} ?? null`);
 
+/** The first use of a menu repeats its event once the code has loaded. */
+async function expectMenusToOpen(browser: OtherBrowser): Promise<void> {
+  const menus = () => browser.evaluate(`[...document.querySelectorAll('[role=menu]')].map((menu) => menu.textContent)`);
+  await browser.evaluate(`document.querySelector('header [aria-label=Menu]').click()`);
+  await expect.poll(menus).toContainEqual(expect.stringContaining('Docs'));
+  const event = `new MouseEvent('contextmenu', { bubbles: true, clientX: 200, clientY: 200 })`;
+  await browser.evaluate(`document.querySelector('[aria-label^="node n1"]').dispatchEvent(${event})`);
+  await expect.poll(menus).toContainEqual(expect.stringContaining('Crash'));
+}
+
 async function expectLinksToReplay(browser: OtherBrowser, site: string, subjects: typeof plugins): Promise<void> {
   for (const { load } of subjects) {
     const plugin = await load();
@@ -64,7 +74,8 @@ for (const { name, launch, needs } of findOthers())
     started = browser;
     await browser.open(baseURL!);
     await expect.poll(() => attribute(browser, 'seq').then(Number)).toBeGreaterThan(0);
-    expect(await attribute(browser, 'host')).toBe('workers');
+    await expect.poll(() => attribute(browser, 'host')).toBe('workers');
+    await expectMenusToOpen(browser);
     await expectLinksToReplay(browser, baseURL!, sample(`links in ${name}`, SUBJECTS, { oneIn: 15 }));
     await expectLoadTestsToMatchNode(browser, baseURL!);
   });

@@ -26,7 +26,6 @@ export function MainMenu() {
         </Menu.StandardPopup>
       )}
     >
-      {' '}
       <Ellipsis size={18} aria-hidden />
     </MenuButton>
   );

@@ -31,7 +31,6 @@ export function MoreMenu() {
         </Menu.StandardPopup>
       )}
     >
-      {' '}
       <span data-name>{title ?? more}</span>
       <ChevronDown size={14} aria-hidden />
     </MenuButton>

@@ -55,7 +55,6 @@ export function SiteMenu({ isPhone }: { readonly isPhone: boolean }) {
         </Menu.StandardPopup>
       )}
     >
-      {' '}
       <MenuIcon size={18} aria-hidden />
     </MenuButton>
   );

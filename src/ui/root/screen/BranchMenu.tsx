@@ -39,7 +39,6 @@ export function BranchMenu() {
         </Menu.StandardPopup>
       )}
     >
-      {' '}
       <GitBranch size={14} aria-hidden />
       {branchId}/{branches.length}
     </MenuButton>

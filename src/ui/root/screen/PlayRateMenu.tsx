@@ -35,7 +35,6 @@ export function PlayRateMenu() {
         </Menu.StandardPopup>
       )}
     >
-      {' '}
       {rate === 'continuous' ? <FastForward size={15} aria-hidden /> : nameOf(rate)}
       <ChevronDown size={13} aria-hidden />
     </MenuButton>

@@ -48,7 +48,6 @@ export function SizeMenu() {
         </Menu.StandardPopup>
       )}
     >
-      {' '}
       <span className={styles.icon}>
         <Server size={14} aria-hidden />
         {size}

@@ -79,7 +79,6 @@ export function PictureTools({ pictures, shown, onChoose, explained, onExplain }
             </Menu.StandardPopup>
           )}
         >
-          {' '}
           <span>{shown.title}</span>
           <ChevronDown size={14} aria-hidden data-after-introduction />
         </MenuButton>
