@@ -104,3 +104,12 @@ describe('a failure is not excused', { tags: 'slow' }, () => {
     expect(violatedIn(chubby, plan, { clients: 3, off: ['invalidate-before-write'] })).toContain('AccessChecked');
   });
 });
+
+test('a crash of the database excuses overlapping accesses, even if it loses no commit', () => {
+  const plan = `0s slow c1>n2 40ms; 1s request c1 cycle x; 1357ms crash n1; 1358ms restart n1;
+    1367ms request c2 cycle x`;
+  const settings = { expiry: 'connection', protection: 'version' };
+  const parts = { servers: 2, clients: 2, network: { latency: '5ms' }, settings };
+  // c2 reads before c1's write arrives, so the version check refuses its own write.
+  expect(planResults(rowLock, plan, parts)).toMatchObject({ results: [null, 'fail'], violated: [] });
+});

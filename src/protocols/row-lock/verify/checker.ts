@@ -42,8 +42,9 @@ function crashesBeforeFlush({ node, world, effects }: LockMoment, was: LockWorld
   return 'flush' in was.nodes[node]!.timers || effects.some((one) => one.type === 'setTimer' && one.timer === 'flush');
 }
 
-/** A crash that lost no commit can still end a lock that is tied to a connection. */
+/** A crash that lost no commit can still end a lock that is tied to a connection, and so let accesses overlap. */
 function isHarmlessCrash(at: Millis, { property, observed: { cluster, own } }: LockFailure): boolean {
+  if (property === 'ResourceExclusive') return false;
   const endsLocks =
     expiryOf(cluster) === 'connection' && ['EndsRightly', 'BeliefInside', 'LeaseInside'].includes(property);
   return !endsLocks && !(own as LossyCrashes).includes(at);
