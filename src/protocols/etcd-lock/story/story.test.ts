@@ -1,6 +1,6 @@
 /** @module-tag slow */
 import { expect, test } from 'vitest';
-import { assemble } from '#app/share/scenario.ts';
+import { assemble, type ScenarioParts } from '#app/share/scenario.ts';
 import plugin from '#protocols/etcd-lock/index.ts';
 import type { Store } from '#protocols/etcd-lock/node/state.ts';
 import { testLockStory, type WithStore } from '#testing/lock-story.ts';
@@ -26,22 +26,43 @@ testLockStory<WithStore<Store>>(plugin, [
   ],
 ]);
 
-test.each([
-  ['', {}, 'c2 owns x but has not been told, because its watch is stuck at n3, which has no leader.'],
-  ['2s pause n3', {}, 'c2 owns x but has not been told, because its watch is stuck at n3, which does not respond.'],
-  ['', { giveUpAfter: 3_000 }, 'c2 gave up on x after 3 s, while its watch was stuck at n3, which had no leader.'],
-  ['', { requireLeader: true }, 'c2 gave up on x after 1.1 s, while n3 had no leader and cancelled its watch.'],
-  ['3500ms heal', {}, 'because c1 held it and its watch was stuck at n3, which had no leader.'],
-])('the conclusion names a stuck watch (%s %j)', async (line, settings, sentence) => {
-  const plan = `500ms request c1 lock x; 600ms request c2>n3 lock x; 1s cut n3-n1,n3-n2; 3s request c1 unlock x; ${line}`;
+async function conclusionOf(plan: string, settings: ScenarioParts['settings'], until: number): Promise<string> {
   const parts = {
     servers: 4,
-    clients: 2,
+    clients: 3,
     seed: 3,
     network: { latency: '10ms' },
     settings: { ttl: 2_000, ...settings },
-    plan: plan.split('; '),
+    plan: plan.split(/;\s*/),
   };
-  const { ending } = await tell(plugin, assemble(plugin, parts).scenario, 4_500);
-  expect(JSON.stringify(ending)).toContain(sentence);
+  const { ending } = await tell(plugin, assemble(plugin, parts).scenario, until);
+  return JSON.stringify(ending);
+}
+
+const CUT = '1s cut n3-n1,n3-n2';
+
+test.each([
+  [CUT, {}, 'c2 owns x but has not been told, because its watch is stuck at n3, which has no leader.'],
+  [
+    `${CUT}; 2s pause n3`,
+    {},
+    'c2 owns x but has not been told, because its watch is stuck at n3, which does not respond.',
+  ],
+  ['1s cut n3>c2', {}, 'because its watch is stuck at n3, which does not respond.'],
+  [CUT, { giveUpAfter: 3_000 }, 'c2 gave up on x after 3 s, while c2’s watch was stuck at n3, which had no leader.'],
+  [CUT, { requireLeader: true }, 'c2 gave up on x after 1.1 s, while n3 had no leader and cancelled its watch.'],
+  [`${CUT}; 3500ms heal`, {}, 'because c1 held it and c2’s watch was stuck at n3, which had no leader.'],
+])('the conclusion names a stuck watch (%s %j)', async (faults, settings, sentence) => {
+  const plan = `500ms request c1 lock x; 600ms request c2>n3 lock x; 3s request c1 unlock x; ${faults}`;
+  expect(await conclusionOf(plan, settings, 4_500)).toContain(sentence);
+});
+
+test.each([
+  ['', 'because c1 holds it.'],
+  ['4s heal; 5s request c1 unlock x', 'because c1 held it.'],
+])('a stuck watch is not the cause while an older key remains (%s)', async (lines, cause) => {
+  const queue = '500ms request c1 lock x; 600ms request c2 lock x; 800ms request c3>n3 lock x';
+  const conclusion = await conclusionOf(`${queue}; ${CUT}; 1500ms crash c2; ${lines}`, {}, 6_000);
+  expect(conclusion).toContain(cause);
+  expect(conclusion).not.toContain('stuck at');
 });

@@ -1,9 +1,9 @@
 /** Finds out whether a client's wait is due to the server that has its watch. */
 import type { NodeId } from '#model/protocol.ts';
-import { reaches } from '#model/reach.ts';
+import { contactsOf } from '#model/reach.ts';
 import type { Moment } from '#model/world.ts';
 import type { EtcdTypes } from '#protocols/etcd-lock/node/state.ts';
-import { etcdLog, keyNamed } from '#protocols/etcd-lock/node/store.ts';
+import { etcdLog } from '#protocols/etcd-lock/node/store.ts';
 import type { etcdStoryStrings } from '#protocols/etcd-lock/strings/en-story.ts';
 import type { Service } from '#protocols/shared/locks/story/service.ts';
 import { clientOf, type LockWorld } from '#protocols/shared/locks/verify/records.ts';
@@ -22,18 +22,18 @@ export function watchBlamer(causes: Causes): NonNullable<Service['blameWatch']> 
   };
 }
 
-/** Describes the watch if its key has been deleted, but its server cannot report that. Otherwise returns null. */
+/** Describes the watch if no older key is left, but its server cannot report that. Otherwise returns null. */
 function tellStuckWatch(causes: Causes, world: LockWorld<EtcdTypes>, client: NodeId, isNow: boolean): string | null {
   const library = clientOf(world.nodes[client])?.library;
   const open = library?.calls['lock'];
   if (open?.request.type !== 'Watch') return null;
-  const { key } = open.request;
+  const { mine } = open.request;
   const store = newestCopy(etcdLog, world)?.store;
-  if (store === undefined || store.revision < key.createRevision) return null;
-  if (keyNamed(store, key)?.createRevision === key.createRevision) return null;
+  if (store === undefined || store.revision < mine.createRevision) return null;
+  if (store.keys.some((key) => key.lock === mine.lock && key.createRevision < mine.createRevision)) return null;
   const server = open.pinnedTo ?? library!.server;
-  if (!reaches(world, client, server)) return causes.unreachable(server, isNow);
-  return copyAt(etcdLog, world, server)?.status.leader === null ? causes.leaderless(server, isNow) : null;
+  if (contactsOf(world, client, [server]).length === 0) return causes.unreachable(client, server, isNow);
+  return copyAt(etcdLog, world, server)?.status.leader === null ? causes.leaderless(client, server, isNow) : null;
 }
 
 /** Returns the server whose cancellation of the client's watch ends its wait in this event, if any. */

@@ -27,14 +27,14 @@ const en = {
   watchFailed: (client: NodeId) => `${client}’s watch has failed with “no leader”`,
   /** These complete a sentence about a client’s wait. */
   causes: {
-    leaderless: (server: NodeId, isNow: boolean): string =>
+    leaderless: (client: NodeId, server: NodeId, isNow: boolean): string =>
       isNow
         ? `its watch is stuck at ${server}, which has no leader`
-        : `its watch was stuck at ${server}, which had no leader`,
-    unreachable: (server: NodeId, isNow: boolean): string =>
+        : `${client}’s watch was stuck at ${server}, which had no leader`,
+    unreachable: (client: NodeId, server: NodeId, isNow: boolean): string =>
       isNow
         ? `its watch is stuck at ${server}, which does not respond`
-        : `its watch was stuck at ${server}, which did not respond`,
+        : `${client}’s watch was stuck at ${server}, which did not respond`,
     cancelled: (server: NodeId) => `${server} had no leader and cancelled its watch`,
   },
   deletes: (node: NodeId, client: NodeId, woken: readonly NodeId[]) =>

@@ -1,16 +1,22 @@
 /** How the runs of the database lock are narrated in rounds. */
 import { ROW_NOTES, type NoteParams } from '#protocols/row-lock/node/notes.ts';
 import { hasLease } from '#protocols/row-lock/node/settings.ts';
+import { databaseOf, grantOf, type RowTypes } from '#protocols/row-lock/node/state.ts';
 import { rowLock } from '#protocols/row-lock/row-lock.ts';
 import { rowStoryStrings } from '#protocols/row-lock/strings/en-story.ts';
 import { oncePerOperation, step, stepOfOperation } from '#protocols/shared/locks/story/scene.ts';
 import { lockRoundTable } from '#protocols/shared/locks/story/story.ts';
+import { serverOf, type LockWorld } from '#protocols/shared/locks/verify/records.ts';
 
 export const rowLockRoundTable = lockRoundTable<NoteParams>(({ names }, language) => {
   const strings = rowStoryStrings[language];
   return {
     grantor: 'server',
     hasLease,
+    storedGrant(world, cluster, lock) {
+      const owner = serverOf((world as LockWorld<RowTypes>).nodes[databaseOf(cluster)])?.rows[lock]?.owner;
+      return owner ? grantOf(owner) : null;
+    },
     notes: ROW_NOTES,
     lines: {
       'row-taken': { ...step(names.granted), say: strings.takes },

@@ -40,6 +40,13 @@ export function wronglyEnded({ failures, moments, observed }: LockEnding): Grant
   return observed.ledger.grants.find((one) => one.client === client && one.lock === lock && one.end?.at === now);
 }
 
+/** The grant that had ended before this world, but is stored again because the service has lost that write. */
+export function revivedIn({ service, observed }: LockEnding, world: World, lock: string): GrantRecord | undefined {
+  const id = service.storedGrant?.(world, observed.cluster, lock);
+  const grant = observed.ledger.grants.findLast((one) => one.id === id && one.lock === lock);
+  return grant?.end && grant.end.at < world.now ? grant : undefined;
+}
+
 /** How a client lost a grant. Null if it still has it, or released it. */
 export function tellLoss(end: LockEnding, grant: GrantRecord | undefined): string | null {
   if (grant?.end == null || grant.end.why === 'released') return null;

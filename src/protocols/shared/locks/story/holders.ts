@@ -4,19 +4,24 @@ import { isSure, sureAmong } from '#protocols/shared/locks/verify/beliefs.ts';
 import type { BreachParams } from '#protocols/shared/locks/verify/breaches.ts';
 import { rivals } from '#protocols/shared/locks/verify/counts.ts';
 import { grantNamed, inForceAmong } from '#protocols/shared/locks/verify/ledger.ts';
-import { rankAt, silenceOf, tellLoss, worldBefore, wronglyEnded, type LockEnding } from './ending.ts';
+import { rankAt, revivedIn, silenceOf, tellLoss, worldBefore, wronglyEnded, type LockEnding } from './ending.ts';
 import { leadersIn } from './service.ts';
 import type { WaitStatement } from './waits.ts';
 
 /** The topic of every statement that two clients hold one lock, or think so. */
 export const TWO_HOLDERS = 'two holders';
 
-export function tellHolders({ observed: { ledger, periods, beliefs }, world, strings }: LockEnding): readonly string[] {
+export function tellHolders(end: LockEnding): readonly string[] {
+  const { world, strings } = end;
+  const { ledger, periods, beliefs } = end.observed;
   const locks = new Set([...ledger.grants, ...periods].flatMap(({ lock }) => lock ?? []));
   return [...locks].map((lock) => {
     const grants = inForceAmong(ledger.grants).filter((grant) => grant.lock === lock);
     const [first, second] = grants;
-    if (first === undefined) return strings.free(lock);
+    if (first === undefined) {
+      const revived = revivedIn(end, world, lock);
+      return revived === undefined ? strings.free(lock) : strings.revived(revived);
+    }
     const { status } = world.nodes[first.client]!;
     const isUnused = status === 'up' && !sureAmong(beliefs).some(({ grant }) => grant === first.id);
     if (second === undefined) return isUnused ? strings.unused(first) : strings.holds(first, status);

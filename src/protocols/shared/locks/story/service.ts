@@ -17,6 +17,8 @@ export interface Service {
   readonly failsCheck?: (moment: Moment, client: NodeId) => boolean;
   /** The locks whose lock-delay is running. */
   readonly delayedLocks?: (observed: LockObserved, world: World) => readonly string[];
+  /** The ID of the grant that the running service has stored for this lock. After lost writes it may be one that has ended. */
+  readonly storedGrant?: (world: World, cluster: Cluster, lock: string) => string | null;
   /** Its clients may stay with a server that has stopped responding. */
   readonly hasStickyClients?: true;
   /** Says how the server with a client's watch prolonged or ended its wait, given that wait's events. Null if it did not. */

@@ -2,10 +2,10 @@
 import type { Statement } from '#model/conclusion.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { reaches } from '#model/reach.ts';
-import type { Moment } from '#model/world.ts';
+import type { Moment, World } from '#model/world.ts';
 import { inForceAmong, type GrantRecord } from '#protocols/shared/locks/verify/ledger.ts';
 import type { Period } from '#protocols/shared/locks/verify/periods.ts';
-import { hasFailedCheck, rankAt, silenceOf, worldBefore, wronglyEnded, type LockEnding } from './ending.ts';
+import { hasFailedCheck, rankAt, revivedIn, silenceOf, worldBefore, wronglyEnded, type LockEnding } from './ending.ts';
 import { clientIn } from './scene.ts';
 import { leadersIn, obstacleFor } from './service.ts';
 
@@ -67,9 +67,8 @@ function explainWait(end: LockEnding, wait: Period, isGranted: boolean): Explana
   const { node, from, to } = wait;
   const last = to === null ? end.world : worldBefore(end, to);
   const during = end.moments.map(({ world }) => world).filter(({ now, seq }) => now >= from && seq <= last.seq);
-  const obstacle = (isGranted ? during : [last])
-    .map((world) => obstacleFor(service, world, cluster, node))
-    .find(Boolean);
+  const relevant = isGranted ? during.filter(hasStarted) : [last];
+  const obstacle = relevant.map((world) => obstacleFor(service, world, cluster, node)).find(Boolean);
   const watch = blameWatch(end, wait, isGranted);
   if (obstacle && !isGranted) return { causes: [words[obstacle](to === null, node)], isOrdinary: false };
   if (watch !== null && !isGranted) return { causes: [watch], isWatchStuck: true };
@@ -80,9 +79,14 @@ function explainWait(end: LockEnding, wait: Period, isGranted: boolean): Explana
   const hadElection = isGranted && service.grantor === 'log' && leaders.size > 1;
   const delay = obstacle ? words[obstacle](false, node) : (watch ?? (hadElection ? words.election : null));
   const delays = delay === null ? [] : [delay];
+  const revived = relevant.map((world) => revivedIn(end, world, wait.lock!)).find(Boolean);
+  if (revived !== undefined) return { causes: [words.revived(revived.client), ...delays] };
   const { causes, isOrdinary = false, expired } = blameHolder(end, wait, isGranted);
   return { causes: [...causes, ...delays], isOrdinary: isOrdinary && delays.length === 0, expired };
 }
+
+/** The nodes start one by one at time 0, which is not an outage. */
+const hasStarted = ({ now, nodes }: World): boolean => now > 0 || Object.values(nodes).every(({ boots }) => boots > 0);
 
 function blameWatch({ service, moments }: LockEnding, { node, from, to }: Period, isGranted: boolean): string | null {
   if (service.blameWatch === undefined) return null;

@@ -49,6 +49,7 @@ const en = {
   grantOrder: (lock: string, clients: readonly NodeId[], tokens: readonly string[], isPartial: boolean) =>
     `${isPartial ? 'Most recently, the' : 'The'} lock ${lock} went to ${clients.join(', then ')}, ${tokens.length === 0 ? 'without fencing tokens' : `with fencing tokens ${joinList(tokens)}`}.`,
   unused: ({ client, lock }: GrantRecord) => `${client} is not using ${lock}, but its grant has not ended yet.`,
+  revived: ({ client, lock }: GrantRecord) => `The service lists ${client} as the holder of ${lock} again.`,
   holdTogether: (clients: readonly NodeId[], lock: string, areReaders: boolean) =>
     `${nodeList(clients)} hold ${lock} ${areReaders ? 'as readers' : 'at the same time'}.`,
   mistaken: (client: NodeId, lock: string, holder: NodeId | null) =>
@@ -135,6 +136,7 @@ const en = {
       silence === 'crashed' || silence === 'paused'
         ? `the node check of the ${silence} holder ${client} had to fail`
         : `${client}’s node check had to fail`,
+    revived: (client: NodeId) => `the service forgot that ${client}’s grant had ended`,
     lockDelay: 'a lock-delay followed',
   },
 

@@ -20,8 +20,10 @@ export const table = translate<typeof etcdStoryStrings>('etcdLockStory', {
   cancels: (node, clients) => zh`${node} 没有 Leader，所以取消了 ${nodeList(clients)} 的监听。`,
   watchFailed: (client) => zh`${client} 的监听因“no leader”而失败`,
   causes: {
-    leaderless: (server, isNow) => zh`它的监听${isNow ? '' : '当时'}卡在没有 Leader 的 ${server} 上`,
-    unreachable: (server, isNow) => zh`它的监听${isNow ? '' : '当时'}卡在没有响应的 ${server} 上`,
+    leaderless: (client, server, isNow) =>
+      isNow ? zh`它的监听卡在没有 Leader 的 ${server} 上` : zh`${client} 的监听当时卡在没有 Leader 的 ${server} 上`,
+    unreachable: (client, server, isNow) =>
+      isNow ? zh`它的监听卡在没有响应的 ${server} 上` : zh`${client} 的监听当时卡在没有响应的 ${server} 上`,
     cancelled: (server) => zh`${server} 没有 Leader，取消了它的监听`,
   },
   deletes: (node, client, woken) => zh`${node} 删除 ${client} 的键${waking(woken)}。`,

@@ -28,6 +28,7 @@ export const table = translate<typeof lockConclusionStrings>('lock-conclusion', 
   grantOrder: (lock, clients, tokens, isPartial) =>
     zh`锁 ${lock} ${isPartial ? '最近' : ''}依次授予 ${clients.join('、')}，${tokens.length === 0 ? '没有 fencing token' : `fencing token 分别为 ${tokens.join('、')}`}。`,
   unused: ({ client, lock }) => zh`${client} 没有在使用 ${lock}，但它的授权还没有结束。`,
+  revived: ({ client, lock }) => zh`锁服务又把 ${client} 记为 ${lock} 的持有者。`,
   holdTogether: (clients, lock, areReaders) =>
     zh`${nodeList(clients)} 同时持有 ${lock}${areReaders ? '的共享锁' : ''}。`,
   mistaken: (client, lock, holder) =>
@@ -96,6 +97,7 @@ export const table = translate<typeof lockConclusionStrings>('lock-conclusion', 
       zh`要等${silence === 'crashed' ? '已崩溃的持有者' : silence === 'paused' ? '已暂停的持有者' : ''} ${client} 的租约过期`,
     nodeCheck: (client, silence) =>
       zh`要等${silence === 'crashed' ? '已崩溃的持有者' : silence === 'paused' ? '已暂停的持有者' : ''} ${client} 的节点健康检查失败`,
+    revived: (client) => zh`锁服务忘记了 ${client} 的授权已经结束`,
     lockDelay: '之后还有 lock-delay',
   },
 
