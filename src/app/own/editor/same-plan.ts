@@ -1,7 +1,7 @@
 /** Finds the scenario in which a new version of the code repeats the run on screen. */
 import { counterpart, kindOf } from '#app/play/compare/counterpart.ts';
 import { forProtocol, type Translated } from '#app/play/compare/other-protocol.ts';
-import { slices } from '#app/play/compare/slices.ts';
+import { slices } from '#app/run/slices.ts';
 import type { Branch } from '#app/run/branch.ts';
 import { initialWorld } from '#kernel/initial-world.ts';
 import { apply } from '#kernel/kernel.ts';

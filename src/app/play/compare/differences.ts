@@ -15,7 +15,7 @@ import { eventTitle, isSameEvent, whatDiffers } from './first-event.ts';
 import { isSharedSituation } from './meanings.ts';
 import { MILESTONE_KINDS, milestonesAt, type Milestone } from './milestones.ts';
 import { mapPair, otherSide, SIDES, type Pair, type Side } from './pair.ts';
-import { slices } from './slices.ts';
+import { slices } from '#app/run/slices.ts';
 import { comparisonStrings } from './strings/en.ts';
 
 export interface Difference {

@@ -179,8 +179,10 @@ describe('added clients', () => {
     const shared = { trace: traceOf(wait(branch, 300)), position: 0, checksum: signature(worldOf(branch)) };
     const { fragment } = await encodeLink(raft, shared);
     expect(fragment).toMatch(/^s=6\./);
+    // Format 6 knows the rules that format 1 lacked, so the link lists them as switched off.
+    const scenario = { ...shared.trace.scenario, chosenRules: ['stickiness-across-terms', 'timer-for-new-voters'] };
     for (const opened of [await decodeLink(plugins, fragment), await readFile(plugins, writeFile(raft, shared))]) {
-      expect(opened.shared).toEqual(shared);
+      expect(opened.shared).toEqual({ ...shared, trace: { ...shared.trace, scenario } });
       expect(replayWithMoments(raft, opened.shared!).loadError).toBeNull();
     }
   });

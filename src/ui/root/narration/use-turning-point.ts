@@ -1,7 +1,7 @@
 /** Searches in the background for the turning point of the conclusion on screen, and then for the rule behind it. */
 import { useEffect, useState } from 'react';
 import type { Reading } from '#app/narration/rounds/reading.ts';
-import { slices } from '#app/play/compare/slices.ts';
+import { slices } from '#app/run/slices.ts';
 import { findProtectingRule } from '#app/play/turning-point/find-rule.ts';
 import { findTurningPoint, mayHaveTurningPoint, MOST_EVENTS } from '#app/play/turning-point/find-step.ts';
 import { withPlanAsActions } from '#app/play/turning-point/own-plan.ts';

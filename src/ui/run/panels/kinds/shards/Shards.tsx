@@ -33,7 +33,7 @@ export function Shards({ panel, isMain }: { readonly panel: ShardsPanel; readonl
       onScroll={onScroll}
       data-facts
     >
-      <div>{isEmpty ? <Empty text={panel.empty} /> : layout && <Table layout={layout} />}</div>
+      <div>{isEmpty ? <Empty text={panel.empty} /> : layout === null ? null : <Table layout={layout} />}</div>
     </div>
   );
 }
