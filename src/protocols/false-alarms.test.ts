@@ -111,12 +111,15 @@ test.each([
   expect(await auditPlan(plugin, plan, { network, settings })).toMatchObject({ failure: null, obstacle: null });
 });
 
+test('the audit restarts a balancer whose only connection waits for a lost response', { tags: 'slow' }, async () => {
+  const plan = '0s request c1 get /a; 35ms cut s1>lb1; 1s heal';
+  const parts = { network, settings: { servers: 1, product: 'haproxy', maxConnections: 1 } };
+  expect(await auditPlan(balancer, plan, parts)).toMatchObject({ failure: null, obstacle: null });
+  const { failure } = await auditPlan(withAuditPlan(balancer, { repairs: [] }), plan, parts);
+  expect(failure).toMatchObject({ check: 'succeeds' });
+});
+
 test.each([
-  [
-    'only connection waits for a lost response',
-    '0s request c1 get /a; 35ms cut s1>lb1; 1s heal',
-    { product: 'haproxy', maxConnections: 1 },
-  ],
   [
     'breaker has doubled its pause',
     '0s crash s1; 0s request c1 get /a; 31s request c1 get /a',
@@ -132,10 +135,10 @@ test.each([
     '0s crash s1; 0s request c1 get /a; 31s request c1 get /a',
     { servers: 2, weights: '2, 0', algorithm: 'consistent-hash', maxFails: 1, failTimeout: 30_000 },
   ],
-])('the audit restarts a balancer whose %s', { tags: 'slow' }, async (_, plan, settings) => {
+])('the audit waits for a balancer whose %s', { tags: 'slow' }, async (_, plan, settings) => {
   const parts = { network, settings: { servers: 1, ...settings } };
   expect(await auditPlan(balancer, plan, parts)).toMatchObject({ failure: null, obstacle: null });
-  const { failure } = await auditPlan(withAuditPlan(balancer, { repairs: [] }), plan, parts);
+  const { failure } = await auditPlan(withAuditPlan(balancer, { patience: 30_000 }), plan, parts);
   expect(failure).toMatchObject({ check: 'succeeds' });
 });
 

@@ -5,14 +5,14 @@ import type { Choice } from '#model/choice.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
 import { entriesOf, layersOf, proxyConfigOf } from '#protocols/balancer/node/settings.ts';
 import type { BalancerState } from '#protocols/shared/proxy/node/state.ts';
-import { isEjected } from '#protocols/shared/proxy/node/status.ts';
 import { clockCorrections, loadResets, request, timesLongest } from '#protocols/shared/kit/verify/audit.ts';
 
 /**
- * One slow request of the audit can time out at every server, which takes them all out for `failTimeout`. The audit waits
- * through this many such pauses, because restarting the balancer would also hide a bug in it.
+ * One slow request of the audit can time out at every server, which takes them all out for `failTimeout`, or for eight times
+ * as long with a circuit breaker. A trial can fail at a healthy server too, so the audit waits through three of the longest
+ * pauses. Restarting the balancer would also hide a bug in it.
  */
-const FAIL_TIMEOUTS = 8;
+const FAIL_TIMEOUTS = 24;
 
 export function balancerAudit(run: AuditedRun): AuditPlan {
   const restored = layersOf(run.env).balancers.flatMap((self) => enableServers(run.env, self));
@@ -46,7 +46,7 @@ function enableServers(env: AuditedRun['env'], self: NodeId): readonly Choice[] 
 function restartsOfStuck({ env, world }: AuditedRun): readonly Choice[] {
   return layersOf(env).balancers.flatMap((node): Choice[] => {
     const state = world.nodes[node]!.state as BalancerState | null;
-    if (state === null || !(hasLostRequest(state, world.now) || isBackingOff(state, world.now))) return [];
+    if (state === null || !hasLostRequest(state, world.now)) return [];
     return [{ type: 'crash', node }, { type: 'restart', node }, ...enableServers(env, node)];
   });
 }
@@ -56,14 +56,5 @@ function hasLostRequest({ requests }: BalancerState, now: Millis): boolean {
   return valuesOf(requests).some(
     ({ request: { deadline }, tries, due }) =>
       deadline < now && due === null && tries.some(({ stage }) => stage === 'sent'),
-  );
-}
-
-/** A trial can fail at a healthy server, because it is slow or has expired in a queue. Each failure doubles the breaker's pause. */
-function isBackingOff({ env, backends }: BalancerState, now: Millis): boolean {
-  const { pool } = proxyConfigOf(env);
-  return (
-    backends.every(({ weight, health }, server) => weight === 0 || isEjected(pool, server, health, now)) &&
-    backends.some(({ health }) => health.failedTrials > 0)
   );
 }
