@@ -29,7 +29,7 @@ test('a load test’s link opens the selected run, and its form names its own ru
   await elsewhere(browser, async (other) => {
     await other.open(link);
     await expectMeasured(other.page, checksum);
-    await button(other.page, 'Show that run').click();
+    await button(other.page, 'Show the form’s run').click();
     await expect(other.page).not.toHaveURL(/run=/);
   });
 

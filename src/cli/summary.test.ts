@@ -55,7 +55,7 @@ test('the balancer has one short row per server, and counts its requests', async
   const { out } = await lab('run balancer retry-storm');
   expect(out).toMatch(/^lb1 +up, role balancer, received 504, open \d+$/m);
   expect(out).toMatch(/^s1 +up, role server, received \d+, served \d+, rejected \d+, wasted \d+, waiting \d+$/m);
-  expect(out).toMatch(/^operations +[1-9]\d+ requested, [1-9]\d* ok/m);
+  expect(out).toMatch(/^operations +199 requested, 19 ok, 132 with unknown outcome, 48 still open$/m);
   expect(out).not.toContain('no client sent');
 });
 

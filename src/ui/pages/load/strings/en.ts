@@ -19,8 +19,9 @@ const en = {
   custom: 'Your own test',
   changed: '+ your changes',
   form: {
-    otherRun: (main: string) => `This form describes “${main}”, not the run on screen.`,
-    showMain: 'Show that run',
+    otherRun: (main: string) =>
+      `This form describes “${main}”. The run on screen follows it, except in what it sets itself.`,
+    showMain: 'Show the form’s run',
     more: 'More settings',
     noPreset: 'Custom',
     other: 'Other settings',

@@ -21,8 +21,8 @@ export const table = translate<typeof loadPageStrings>('loadPage', {
   custom: '自定义测试',
   changed: '+ 你的改动',
   form: {
-    otherRun: (main) => zh`此表单描述的是“${main}”，而不是当前显示的运行。`,
-    showMain: '显示该运行',
+    otherRun: (main) => zh`此表单描述的是“${main}”。当前显示的运行沿用这些设置，它自己另行设定的除外。`,
+    showMain: '显示表单对应的运行',
     more: '更多设置',
     noPreset: '自定义',
     other: '其他设置',
