@@ -165,7 +165,7 @@ export const redisLock: readonly Experiment[] = [
     clusters: ['everysec', 'always'].map((persistence) => ({ servers: 3, settings: { persistence } })),
     faults: {
       ...REDIS_HOLDER,
-      'a restart of the master, but only with an append-only file, which is off by default': (trial) => [
+      'a crash of the master, but only with an append-only file, which is off by default': (trial) => [
         ...restarts([['n1']]),
         ...restartsAtEachRequest(trial),
       ],
@@ -216,7 +216,7 @@ export const redlock: readonly Experiment[] = [
     clusters: ['fsync', 'wait'].map((recovery) => ({ servers: 6, settings: { recovery } })),
     faults: {
       ...REDLOCK_HOLDER,
-      'a restart of a master, but only if it syncs every write or stays out of service for one TTL; neither is the default':
+      'a crash and restart of a master, but only if it syncs every write or stays out of service for one TTL; neither is the default':
         (trial) =>
           restarts(singly(serversOf(trial)), 'power failure').map((fault) => ({ ...fault, touches: ['a master'] })),
     },
