@@ -69,6 +69,18 @@ test('a crashed coordinator’s decision can be lost, which blocks the participa
 const SURVIVED_CRASH =
   '#s=7._88bpk2RT2_bMAzFv4rBXrlBih1v9aFAgbanHFrsz8XIQVXoWqgjeZScNBj23UfZSVD4YPCnp6dHsgU2XQIsUeO60mqNrS5xpVHJl3iiLf4FGsgmF_xPt6cwJWgqpRB6MpxeyUit11KPTL9DImg6M0RCiImdTc8Xms0QbE_2_WUKPO2vQiazi9DM_y_O7-gDELowDOFIvBzsHEsEwQOZSA_suvzqV41gfBTVfZeIoZEU0Zsx9iE9HohP0NQVwqtJthd5jXAU-3Bc8M7F941J5K3otLoEfoonby9xI8UojW_c3qXF4SDNzKGWMOyv1VkbP_WV-HROVqo8sjd3oF_jGdVqZhyShPhBfJidlnePxqWnwBuZSJZm-A_bLbZtPd-hPxPFVFh9N8ySYpxS8VFo2Mq-RNmuFNar3CSHsfDlndc330DuV1iqT3R1o1XGed9g2cRe8BV0MvXC6-Ky_-xe3SKUtjPr75UI_wM&t=49&open=conclusion';
 
+test('“Without this rule” does not replace a button that was on screen', async ({ lab, page }) => {
+  await page.addInitScript(() => {
+    new MutationObserver(() => {
+      const second = document.querySelectorAll('[data-experiment]')[1];
+      if (second?.checkVisibility({ visibilityProperty: true })) sessionStorage.setItem('second', second.textContent);
+    }).observe(document, { subtree: true, childList: true, attributes: true });
+  });
+  await lab.open(SURVIVED_CRASH);
+  await expect(lab.narration.getByRole('button', { name: 'Without this rule' })).toBeVisible();
+  expect(await page.evaluate(() => sessionStorage.getItem('second'))).toBeNull();
+});
+
 test('a survived fault links to its turning point, and offers the run without the rule', async ({ lab, page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.setViewportSize({ width: 390, height: 664 });

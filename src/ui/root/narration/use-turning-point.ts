@@ -1,5 +1,5 @@
 /** Searches in the background for the turning point of the conclusion on screen, and then for the rule behind it. */
-import { useEffect, useState } from 'react';
+import { useEffect, useMemo, useState } from 'react';
 import type { Reading } from '#app/narration/rounds/reading.ts';
 import { slices } from '#app/run/slices.ts';
 import { findProtectingRule } from '#app/play/turning-point/find-rule.ts';
@@ -21,42 +21,52 @@ export interface ShownTurningPoint extends TurningPoint {
   readonly withoutRule: WithoutRule | null;
 }
 
-interface Found {
-  readonly end: Moment;
-  readonly reading: Reading;
-  readonly point: ShownTurningPoint;
+export interface SearchProgress {
+  readonly point: ShownTurningPoint | null;
+  /** Whether a rule may still be found. */
+  readonly isSearching: boolean;
 }
 
-export function useTurningPoint(branch: Branch, conclusion: Conclusion): ShownTurningPoint | null {
+interface Found extends SearchProgress {
+  readonly end: Moment;
+  readonly reading: Reading;
+}
+
+export function useTurningPoint(branch: Branch, conclusion: Conclusion): SearchProgress {
   const reading = useReading();
   const end = branch.moments[conclusion.event]!;
   const [found, setFound] = useState<Found | null>(null);
   // The plan of a guide, a lesson or an exercise is not the user's.
   const isOwnPlan = useControl(({ activity }) => activity.kind === 'free');
-  useEffect(() => {
-    if (reading === null || conclusion.event > MOST_EVENTS) return;
+  const run = useMemo(() => {
+    if (conclusion.event > MOST_EVENTS) return null;
     const played = cutAfter(branch, conclusion.event);
-    const run = isOwnPlan ? withPlanAsActions(played) : played;
-    if (!mayHaveTurningPoint(run, conclusion)) return;
+    const own = isOwnPlan ? withPlanAsActions(played) : played;
+    return mayHaveTurningPoint(own, conclusion) ? own : null;
+  }, [branch, conclusion, isOwnPlan]);
+  const current = found?.end === end && found.reading === reading ? found : null;
+  const isSearching = run !== null && (current?.isSearching ?? true);
+  useEffect(() => {
+    if (reading === null || run === null || !isSearching) return;
     const stop = new AbortController();
     search(
       { reading, run, rounds: reading.whole(branch).filter(({ from }) => from <= conclusion.event) },
       conclusion,
       stop.signal,
-      (point) => setFound({ end, reading, point }),
+      (progress) => setFound({ end, reading, ...progress }),
     ).catch((error: unknown) => {
       if (!stop.signal.aborted) throw error;
     });
     return () => stop.abort();
-  }, [reading, branch, conclusion, end, isOwnPlan]);
-  return found?.end === end && found.reading === reading ? found.point : null;
+  }, [reading, branch, run, conclusion, end, isSearching]);
+  return { point: current?.point ?? null, isSearching };
 }
 
 async function search(
   { reading, run, rounds }: { readonly reading: Reading; readonly run: Branch; readonly rounds: readonly Round[] },
   conclusion: Conclusion,
   signal: AbortSignal,
-  show: (point: ShownTurningPoint) => void,
+  show: (progress: SearchProgress) => void,
 ): Promise<void> {
   await new Promise((resolve) => setTimeout(resolve));
   const endSlice = slices(SLICE_MS);
@@ -65,9 +75,10 @@ async function search(
     signal.throwIfAborted();
   };
   const point = await findTurningPoint(reading, run, rounds, pause);
-  if (point === null || signal.aborted) return;
+  if (signal.aborted) return;
+  if (point === null) return show({ point, isSearching: false });
   const shown = { ...point, roundEnd: rounds[point.round - 1]!.to, withoutRule: null };
-  show(shown);
+  show({ point: shown, isSearching: true });
   const withoutRule = await findProtectingRule(run, conclusion, point.event, reading.voice.language, pause);
-  if (withoutRule !== null && !signal.aborted) show({ ...shown, withoutRule });
+  if (!signal.aborted) show({ point: { ...shown, withoutRule }, isSearching: false });
 }
