@@ -38,6 +38,12 @@ describe('the headline', () => {
     expect((await linesOf(`run ${line}`))[1]).toBe(`result      ${ending.text}`);
   });
 
+  test('gives the time of an earlier violation, because no rounds are printed', async () => {
+    const { ending } = JSON.parse((await lab('run sharded needless-moves --rounds --json')).out);
+    expect(ending.text).toMatch(/^At 410 ms: Configuration 1 moves/);
+    expect((await linesOf('run sharded needless-moves'))[1]).toBe(`result      ${ending.text}`);
+  });
+
   test('of a replay that is cut short names no flag, and is followed by the state so far', async () => {
     const { link } = JSON.parse((await lab('run raft --plan "1s write x = 1" --until 1010ms --json')).out);
     expect((await linesOf(['replay', link])).slice(1, 3)).toEqual([

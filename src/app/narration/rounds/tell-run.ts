@@ -41,7 +41,7 @@ export async function tellBranch(branch: Branch, language: Language, advice?: st
   const voice = await loadVoice(branch.plugin, scenario, language);
   const reading = new Reading(voice, moments[0]!);
   const rounds = reading.whole(branch);
-  const conclusions = await loadConclusions(voice, reading);
+  const conclusions = await loadConclusions({ ...voice, citesTimes: true }, reading);
   const text = describeCutShort(moments.at(-1)!.world.now, language, advice);
   const cutShort: Ending = { name: voice.strings.ending.stopped, text, isCutShort: true };
   return {

@@ -22,6 +22,8 @@ export interface Voice {
   readonly staleReads: StaleReads | null;
   /** Leaves the settings' keys out of conclusions. */
   readonly hidesKeys?: boolean;
+  /** Conclusions give times instead of round numbers, for readers who may not see the rounds. */
+  readonly citesTimes?: boolean;
 }
 
 /** `plugin` must be the variant for this scenario. Rejects if the story's code cannot be fetched. */

@@ -179,14 +179,14 @@ describe('the turning point', () => {
   });
 });
 
-test('without the rule, a violation that is over by the end names its round', async () => {
+test('without the rule, a violation that is over by the end gives its time', async () => {
   const steps = [4, 'crash n1', ALL_ROUNDS, 'restart n1'];
   const { rule } = (await explain(twoPhase, ...steps)).ending.withoutRule!;
   const story = openingScenario(twoPhase);
   const unprotected = { ...twoPhase, scenarios: [{ ...story, scenario: { ...story.scenario, off: [rule] } }] };
   const { rounds, ending } = await explain(unprotected, ...steps);
   const index = rounds.findIndex(({ kind }) => kind === 'violation');
-  expect(ending.facts[0]!.text).toMatch(new RegExp(`^Round ${index + 1}: n2 is in doubt`));
+  expect(ending.facts[0]!.text).toMatch(new RegExp(`^At ${rounds[index]!.at} ms: n2 is in doubt`));
 });
 
 describe('a late message', () => {

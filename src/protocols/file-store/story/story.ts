@@ -3,7 +3,7 @@ import type { AccessesOf } from '#model/accesses.ts';
 import { inEachLanguage } from '#model/language.ts';
 import { defineRoundTable, type Line, type Reply, type Scene, type RoundTable } from '#model/story.ts';
 import type { FileStoreNotes } from '#protocols/file-store/node/notes.ts';
-import type { Durable, FileClientState, Message, State } from '#protocols/file-store/node/state.ts';
+import type { Durable, FileClientState, Message, Refusal, State } from '#protocols/file-store/node/state.ts';
 import { fileStoreStoryStrings, type FileStoreStoryStrings } from '#protocols/file-store/strings/en-story.ts';
 import { fileSpec } from '#protocols/file-store/verify/spec.ts';
 import type { RaftNotes } from '#protocols/raft/node/group.ts';
@@ -144,7 +144,7 @@ function repairLines(strings: FileStoreStoryStrings): Lines {
 
 function replyLine(
   strings: FileStoreStoryStrings,
-  { command, outcome }: Reply,
+  { command, outcome, result }: Reply,
   scene: FileScene,
 ): Line<Reply, FileScene> {
   const [op = '', file = ''] = command.split(' ');
@@ -155,7 +155,7 @@ function replyLine(
     same: (reply) => reply.op,
     say: () =>
       read === undefined
-        ? strings.ends(scene.node, op, file, outcome)
+        ? strings.ends(scene.node, op, file, outcome, outcome === 'fail' ? strings.refusals[result as Refusal] : '')
         : strings.assembles(scene.node, file, read.size, read.decoded),
   };
 }
@@ -172,6 +172,7 @@ export const fileStoreRoundTable = inEachLanguage((language) => {
   return defineRoundTable<Notes, State, Message, Durable>({
     lines: { ...requestLines(strings), ...repairLines(strings) },
     accesses,
+    refusals: strings.refusals,
     concluder: async () => (await import('./conclusion.ts')).fileStoreConcluder(language),
     reply: (reply, scene) => replyLine(strings, reply, scene),
     ignores: () => true,

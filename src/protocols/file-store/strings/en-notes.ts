@@ -1,5 +1,5 @@
 /** English explanations of the file store's notes. */
-import { formatNumber, groupedQuantity, joinList, quantity } from '#base/english.ts';
+import { capitalise, formatNumber, groupedQuantity, joinList, quantity } from '#base/english.ts';
 import { shortHash } from '#protocols/file-store/node/content.ts';
 import type { FileStoreNotes, FileStoreRule, IgnoredBecause } from '#protocols/file-store/node/notes.ts';
 import { FILE_LIMITS } from '#protocols/file-store/node/settings.ts';
@@ -10,13 +10,16 @@ const bytesText = (count: number): string => groupedQuantity(count, 'byte');
 const chunksText = (count: number): string => quantity(count, 'chunk');
 const copiesText = (count: number): string => quantity(count, 'copy', 'copies');
 
-export const refusalsEnglish: { readonly [why in Refusal]: string } = {
-  'too-few-servers': 'Too few chunk servers are alive to give each part its own server.',
-  'too-many-files': `The store is limited to ${FILE_LIMITS.files} files, so one must be deleted first.`,
-  'upload-expired': 'The upload took too long, and its chunks are no longer reserved.',
-  'wrong-hash': 'One of the chunks that were read does not match its hash.',
-  unreadable: 'One of the file’s chunks has too few parts on live servers.',
+/** Why a request fails, as a clause. */
+export const REFUSALS: { readonly [why in Refusal]: string } = {
+  'too-few-servers': 'too few chunk servers are alive to give each part its own server',
+  'too-many-files': `the store is limited to ${FILE_LIMITS.files} files, so one must be deleted first`,
+  'upload-expired': 'the upload took too long, and its chunks are no longer reserved',
+  'wrong-hash': 'one of the chunks that were read does not match its hash',
+  unreadable: 'one of the file’s chunks has too few parts on live servers',
 };
+
+export const explainRefusal = (why: Refusal): string => `${capitalise(REFUSALS[why])}.`;
 
 export const ignoredEnglish: { readonly [because in IgnoredBecause]: string } = {
   'no-such-copy': 'it has no intact copy that matches',
@@ -42,14 +45,14 @@ export const notesEnglish = noteTexts<FileStoreNotes, FileStoreRule>({
   'transfer-times-out': ({ file }, node) => `${node} times out waiting for chunk servers
     It asks the metadata service about ${file} again, in case the servers have changed.`,
   'request-fails': ({ file, why }, node) => `${node}’s request for ${file} fails
-    ${refusalsEnglish[why]}`,
+    ${explainRefusal(why)}`,
 
   'redirects-client': ({ client, leader }, node) => `${node} redirects ${client}
     ${leader === null ? 'It does not know of a leader that is ready to serve.' : `Only the leader, ${leader}, handles requests.`}`,
   'request-repeated': ({ client, seq }, node) => `${node} recognises a repeated request
     Operation ${seq} of ${client} is already in the metadata, so it is acknowledged without being applied again.`,
   'refuses-request': ({ client, file, why }, node) => `${node} refuses ${client}’s request for ${file}
-    ${refusalsEnglish[why]}`,
+    ${explainRefusal(why)}`,
   'upload-planned': (
     { client, file, missing, total },
     node,

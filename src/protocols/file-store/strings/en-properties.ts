@@ -7,7 +7,7 @@ import type { Refusal } from '#protocols/file-store/node/state.ts';
 import type { Cause, Shortage } from '#protocols/file-store/verify/findings.ts';
 import type { PropertyParams } from '#protocols/file-store/verify/properties.ts';
 import { propertyTexts, titledTexts } from '#protocols/shared/kit/strings/texts.ts';
-import { refusalsEnglish } from './en-notes.ts';
+import { explainRefusal } from './en-notes.ts';
 
 function shortageText({ hash, parts, needed, cause }: Shortage, where: string): string {
   if (cause === 'no-metadata-majority') return 'most of the metadata servers are not running';
@@ -64,7 +64,7 @@ export const propertiesEnglish = propertyTexts<PropertyParams>(
     RequestsSucceed: ({ client, op, file, why }) =>
       why === null
         ? `${client} gave up trying to ${op} ${file}.`
-        : `${client} could not ${op} ${file}. ${refusalsEnglish[why as Refusal]}`,
+        : `${client} could not ${op} ${file}. ${explainRefusal(why as Refusal)}`,
     FileStored: ({ file }) => `The file ${file} is stored.`,
   },
 );

@@ -4,7 +4,7 @@ import { defineStrings } from '#model/language.ts';
 import type { NodeId, Outcome } from '#model/protocol.ts';
 import { does, nodeList } from '#model/strings/en-phrases.ts';
 import type { Refusal } from '#protocols/file-store/node/state.ts';
-import { refusalsEnglish } from './en-notes.ts';
+import { explainRefusal, REFUSALS } from './en-notes.ts';
 
 type Nodes = readonly NodeId[];
 
@@ -12,9 +12,9 @@ const chunks = (count: number): string => quantity(count, 'chunk');
 const theChunks = (count: number): string => (count === 1 ? 'the only chunk' : `the ${count} chunks`);
 const copies = (count: number): string => quantity(count, 'copy', 'copies');
 
-function ends(client: NodeId, op: string, file: string, outcome: Outcome): string {
+function ends(client: NodeId, op: string, file: string, outcome: Outcome, reason: string): string {
   const request = `${op === 'delete' ? 'deletion' : op} of ${file}`;
-  if (outcome === 'fail') return `${client}’s ${request} fails.`;
+  if (outcome === 'fail') return `${client}’s ${request} fails, because ${reason}.`;
   if (outcome === 'unknown') return `${client} gives up on its ${request}, without knowing the outcome.`;
   return op === 'read' ? `${client} finds no file ${file}.` : `${client} learns that its ${request} succeeded.`;
 }
@@ -92,8 +92,9 @@ const en = {
   assembles: (client: NodeId, file: string, size: number, decoded: number) =>
     `${client} puts together the ${groupedQuantity(size, 'byte')} of ${file}${decoded === 0 ? '' : `, using parity to decode ${chunks(decoded)}`}.`,
   ends,
+  refusals: REFUSALS,
   refuses: (node: NodeId, client: NodeId, file: string, why: Refusal) =>
-    `${node} refuses ${client}’s request for ${file}. ${refusalsEnglish[why]}`,
+    `${node} refuses ${client}’s request for ${file}. ${explainRefusal(why)}`,
   noResponse: (client: NodeId, from: NodeId | null) =>
     `${client} gets no response${from === null ? '' : ` from ${from}`}, and asks again.`,
   declaresDead: (node: NodeId, servers: Nodes) =>

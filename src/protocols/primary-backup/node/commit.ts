@@ -1,6 +1,7 @@
 /** The primary's writes: adding them to the log, waiting for replicas, and acknowledging them. */
 import { withLast } from '#base/copies.ts';
 import type { Millis, NodeId, OpId, Plain } from '#model/protocol.ts';
+import type { RefusalCode } from '#protocols/shared/client/node/refusal-codes.ts';
 import { lacks } from './corrections.ts';
 import { appended, branchAt, entriesBetween, entryAt, lastIndex, offsetAt, stampOf } from './log.ts';
 import { majorityOf } from './presets.ts';
@@ -235,7 +236,7 @@ function endWaits(
   turn: ServerTurn,
   isChosen: (waiter: Waiter) => boolean,
   ended: EarlyEnd,
-  error: string | null,
+  error: RefusalCode | null,
 ): void {
   turn.state.waiting = turn.state.waiting.flatMap((waiter) => {
     if (!isChosen(waiter)) return [waiter];
@@ -246,7 +247,7 @@ function endWaits(
 }
 
 /** The error does not undo the write. */
-export function failWait(turn: ServerTurn, { index, client, seq }: Waiter, why: string): void {
+export function failWait(turn: ServerTurn, { index, client, seq }: Waiter, why: RefusalCode): void {
   turn.note('write-error', { index, why });
   if (client !== null) turn.send(client, { type: 'WriteError', seq, why });
 }

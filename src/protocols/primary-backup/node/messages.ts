@@ -1,6 +1,7 @@
 /** The messages between servers, and between a client and a server. */
 import type { Millis, NodeId, Plain } from '#model/protocol.ts';
 import type { ClientAnswer } from '#protocols/shared/client/node/wire.ts';
+import type { RefusalCode } from '#protocols/shared/client/node/refusal-codes.ts';
 import type { Blocked, Branch, Candidate, Entry, Log, Positions, Repair } from './state.ts';
 
 export type ServerMessage =
@@ -89,7 +90,7 @@ type ClientMessage =
   /** The client cancels the wait for its current operation. */
   | { readonly type: 'Cancel' }
   /** An error that does not undo the write, so its outcome is unknown. */
-  | { readonly type: 'WriteError'; readonly seq: number; readonly why: string };
+  | { readonly type: 'WriteError'; readonly seq: number; readonly why: RefusalCode };
 
 export type Message = ServerMessage | ClientMessage;
 export type MessageOf<T extends Message['type']> = Extract<Message, { readonly type: T }>;

@@ -1,5 +1,6 @@
 /** Serves the clients of the standalone protocol: writes, reads at the primary or a replica, and Redis's WAIT. */
 import type { NodeId, Plain } from '#model/protocol.ts';
+import type { RefusalCode } from '#protocols/shared/client/node/refusal-codes.ts';
 import type { DataCommand, WaitCommand } from './commands.ts';
 import { cancelWaits, hasLease, liveReplicas, overtakers, startWaiting, startWrite } from './commit.ts';
 import { lacks } from './corrections.ts';
@@ -70,7 +71,7 @@ function turnAway(turn: ServerTurn, request: Request, error = turn.state.policy.
   else turn.send(client, { type: 'ClientReply', seq, status: 'redirect', leader: primary });
 }
 
-function refuse(turn: ServerTurn, { client, seq }: Pick<Request, 'client' | 'seq'>, why: string): void {
+function refuse(turn: ServerTurn, { client, seq }: Pick<Request, 'client' | 'seq'>, why: RefusalCode): void {
   turn.send(client, { type: 'ClientReply', seq, status: 'refused', why });
 }
 

@@ -1,6 +1,7 @@
 /** The types of a server's memory and its disk. */
 import type { Env, Millis, NodeId, OpId, Plain } from '#model/protocol.ts';
 import type { ClientDurable, ClientState as BasicClient } from '#protocols/shared/client/node/client.ts';
+import type { RefusalCode } from '#protocols/shared/client/node/refusal-codes.ts';
 
 /** How far a replica has got with an entry: it has received it, synced it to disk, or applied it so that reads see it. */
 export type Level = 'received' | 'synced' | 'applied';
@@ -113,9 +114,9 @@ export interface Policy {
   readonly senderTimeout: Millis | null;
   readonly receiverTimeout: Millis | null;
   /** The product's errors for a write at a replica, a wait at a demoted primary, and a cancelled wait (null: success). */
-  readonly readOnlyError: string;
-  readonly demotedError: string;
-  readonly cancelError: string | null;
+  readonly readOnlyError: RefusalCode;
+  readonly demotedError: RefusalCode;
+  readonly cancelError: RefusalCode | null;
 }
 
 /**

@@ -4,6 +4,7 @@
  */
 import type { NodeId } from '#model/protocol.ts';
 import type { AdminCommand } from '#protocols/shared/client/node/members.ts';
+import type { RefusalCode } from '#protocols/shared/client/node/refusal-codes.ts';
 import { finishAdmin } from './admin.ts';
 import { isVoter, membersOf, sameNodes } from './configuration.ts';
 import { lacks } from './corrections.ts';
@@ -41,7 +42,7 @@ export function changeMembership(turn: ServerTurn, asked: RequestId, command: Me
   startChange(turn, asked, target);
 }
 
-function refuseChange(turn: ServerTurn, asked: RequestId, why: string): void {
+function refuseChange(turn: ServerTurn, asked: RequestId, why: RefusalCode): void {
   turn.note('config-refused', { client: asked.client, why });
   // A server that does not exist never will, so a copy of that request is harmless.
   if (why === 'unknown-server') turn.answer(asked, { status: 'refused', why });
@@ -85,7 +86,7 @@ function targetOf({ voters, learners }: Configuration, command: MembershipComman
 }
 
 /** A configuration needs at least one voter, and may name only servers that exist. */
-function refusalOf(servers: readonly NodeId[], target: Configuration): string | null {
+function refusalOf(servers: readonly NodeId[], target: Configuration): RefusalCode | null {
   // @why
   if (target.voters.length === 0) return 'no-voter-left';
   // @why

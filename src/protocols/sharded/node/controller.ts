@@ -45,14 +45,27 @@ export function applyAdmin(
 type Change = Exclude<AdminCommand, { op: 'query' }>;
 type ChangeOf<K extends Change['op']> = Extract<Change, { readonly op: K }>;
 
+export type AdminRefusal =
+  | 'no-such-group'
+  | 'already-there'
+  | 'not-there'
+  | 'last-group'
+  | 'no-such-shard'
+  | 'no-ranges'
+  | 'not-in-range'
+  | 'not-one-group'
+  | 'too-many-shards';
+
 /** Returns the next configuration, or the id of the reason for refusing the command. */
-function next(env: Env, was: Config, command: Change): Config | string {
+function next(env: Env, was: Config, command: Change): Config | AdminRefusal {
   const made: Config = { ...was, num: was.num + 1, by: adminText(command), change: null };
   return CHANGES[command.op](env, made, command as never);
 }
 
 /** `made` is a copy of the previous configuration with the next number. */
-const CHANGES: { readonly [K in Change['op']]: (env: Env, made: Config, command: ChangeOf<K>) => Config | string } = {
+const CHANGES: {
+  readonly [K in Change['op']]: (env: Env, made: Config, command: ChangeOf<K>) => Config | AdminRefusal;
+} = {
   join(env, made, { group }) {
     if (!dataGroups(env).includes(group)) return 'no-such-group';
     if (made.groups[group] !== undefined) return 'already-there';

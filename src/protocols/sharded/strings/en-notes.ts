@@ -4,6 +4,7 @@
  */
 import { capitalise, plural, quantity } from '#base/english.ts';
 import { raftGroupStrings } from '#protocols/raft/strings/group.ts';
+import type { AdminRefusal } from '#protocols/sharded/node/controller.ts';
 import type { ShardedRule } from '#protocols/sharded/node/rules.ts';
 import { RAFT_NOTES } from '#protocols/sharded/verify/rules.ts';
 import type { NoteParams } from '#protocols/sharded/node/notes.ts';
@@ -37,7 +38,7 @@ export const ADMIN: { readonly [why: string]: string } = {
   'not-in-range': 'the key is not inside the range',
   'not-one-group': 'the two ranges belong to different groups, so move one of them first',
   'too-many-shards': 'there are too many shards',
-};
+} satisfies Record<AdminRefusal, string>;
 
 type Off = readonly ShardedRule[];
 

@@ -16,6 +16,7 @@ interface Context {
   readonly harms: Harms;
   readonly hasStuckServer: boolean;
   readonly reading: Reading | undefined;
+  readonly citesTimes: boolean;
 }
 
 export function failuresIn({ results }: RunOutcome): readonly FailedProperty[] {
@@ -34,7 +35,7 @@ export function tellFailure(
   language: Language,
   { results }: RunOutcome,
   told: readonly Statement[],
-  { harms, hasStuckServer, reading }: Context,
+  { harms, hasStuckServer, reading, citesTimes }: Context,
 ): readonly Statement[] {
   if (told.some(({ rank }) => rank === 'harm')) return [];
   const topics = topicsOf(told);
@@ -47,7 +48,8 @@ export function tellFailure(
   if (worst === null) return [];
   const verdict = nameOperations(failureText(branch.plugin, language, worst)!, branch, seq, language);
   const { name, state, failure, exemption } = worst;
-  const text = reading === undefined ? verdict : withRound(reading, branch, verdict, failure!.seq ?? seq, seq);
+  const when = reading && tellWhen(reading, branch, failure!.seq ?? seq, seq, citesTimes);
+  const text = when === undefined ? verdict : joinSentences([when, verdict]);
   const base: Omit<Statement, 'text'> =
     state === 'violated'
       ? { rank: 'harm', kind: 'violation' }
@@ -62,9 +64,17 @@ export function tellFailure(
   return [{ ...plain, sequel }, evidence];
 }
 
-/** A checker describes the moment of the failure, so its sentence names that round if later ones follow before `end`. */
-function withRound(reading: Reading, branch: Branch, verdict: string, failedAt: number, end: number): string {
+/** A checker describes the moment of the failure, so its sentence says when that was if later rounds follow before `end`. */
+function tellWhen(
+  reading: Reading,
+  branch: Branch,
+  failedAt: number,
+  end: number,
+  citesTimes: boolean,
+): string | undefined {
+  const { strings } = reading.voice;
   const roundsUpTo = (seq: number): number => reading.latest(branch, seq)?.number ?? 0;
   const round = roundsUpTo(failedAt - 1) + 1;
-  return round < roundsUpTo(end) ? joinSentences([reading.voice.strings.inRound(round), verdict]) : verdict;
+  if (round >= roundsUpTo(end)) return undefined;
+  return citesTimes ? strings.atTime(branch.moments[failedAt]!.world.now) : strings.inRound(round);
 }

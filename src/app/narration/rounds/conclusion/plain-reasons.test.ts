@@ -5,14 +5,17 @@
  */
 import { expect, test } from 'vitest';
 import { conclusionsOf, readingOf } from '#app/narration/rounds/stops.ts';
+import type { RoundsResult } from '#library/types.ts';
 import { parsePlan } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';
+import { plugins } from '#protocols/index.ts';
 import raft from '#protocols/raft/index.ts';
 import ring from '#protocols/ring/index.ts';
 import { REFUSALS } from '#protocols/ring/strings/en-phrases.ts';
 import { finaleOf } from '#testing/clicks/experiments.ts';
 import { FIRST_SCENARIOS, playStory, STORIES } from '#testing/clicks/inspect.ts';
 import { act } from '#testing/clicks/visit.ts';
+import { commandLine } from '#testing/command-line.ts';
 import { idleLab } from '#testing/idle-lab.ts';
 import { loadConclusions } from './conclude.ts';
 
@@ -30,6 +33,30 @@ test.each([
   ['multi-primary', 'increment x 1', 'was refused, because the key holds another type of value.'],
 ])('in %s, the refusal of “%s” has its reason', async (protocol, command, reason) => {
   expect((await finaleAfter(protocol, `request c1 ${command}`)).conclusion.text).toContain(reason);
+});
+
+test.each([
+  [
+    'primary-backup --set preset=redis --set min-replicas-to-write=4',
+    '1s crash n2; 2s write x = 1',
+    'too few replicas are connected (NOREPLICAS)',
+  ],
+  [
+    'primary-backup --set preset=redis --set replica-serve-stale-data=no',
+    '1s request n2 disconnect; 2s request c1>n2 get x',
+    'the replica has lost its primary (MASTERDOWN)',
+  ],
+  ['primary-backup --set preset=redis', '2s request c1>n2 WAIT 1 100', 'only a primary can wait for replicas'],
+  [
+    'file-store',
+    '100ms crash s1,s2,s3,s4; 3s request c1 upload a sample 1',
+    'too few chunk servers are alive to give each part its own server',
+  ],
+])('the rounds and the conclusion of %s give the reason for a refusal', async (line, plan, reason) => {
+  const { out } = await commandLine(`run ${line} --plan "${plan}" --rounds --json`, { plugins });
+  const { rounds, ending } = JSON.parse(out) as RoundsResult;
+  expect(rounds.map(({ text }) => text.toLowerCase()).join()).toContain(reason.toLowerCase());
+  expect([ending, ...ending.facts].map(({ text }) => text).join()).toContain(`because ${reason}.`);
 });
 
 test('every reason for which the ring refuses a change has a clause', async () => {

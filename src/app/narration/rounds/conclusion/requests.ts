@@ -30,7 +30,10 @@ export function requestStatements(
   const { operations, lastRequest } = end;
   const reads = operations.filter(({ command }) => keyReadBy(voice.plugin.commands.print(command)) !== null);
   const stale = reads.slice(-MOST_READS).findLast((read) => findStale(voice, branch, read) !== null);
-  const last = lastRequest ?? reads.find((read) => read === requestInFocus(end));
+  const inFocus = requestInFocus(end);
+  const isWorthTelling =
+    inFocus !== undefined && (reads.includes(inFocus) || findRefusal(voice, inFocus) !== undefined);
+  const last = lastRequest ?? (isWorthTelling ? inFocus : undefined);
   return [...new Set([stale, last])].flatMap((one) =>
     one === undefined || topics.has(one.op) ? [] : [tellRequest(voice, branch, end, one)],
   );

@@ -7,6 +7,7 @@
 import type { Application } from '#model/application.ts';
 import type { Env, NodeId, Plain } from '#model/protocol.ts';
 import type { Store } from './key-value.ts';
+import type { RefusalCode } from './refusal-codes.ts';
 import type { ClientAnswer } from './wire.ts';
 
 /**
@@ -27,7 +28,7 @@ export type Machine = {
 export type AdminOutcome = {
   readonly client: NodeId;
   readonly seq: number;
-  readonly refusal: string | null;
+  readonly refusal: RefusalCode | null;
   /** The target of a leadership transfer, unless the transfer was called off. */
   readonly successor?: NodeId;
 };

@@ -3,6 +3,7 @@
  * one client implementation works for all.
  */
 import type { NodeId, Plain } from '#model/protocol.ts';
+import type { AbortCode, RefusalCode } from './refusal-codes.ts';
 
 /**
  * A message from a client to a server. `client` identifies who gets the reply, because a server may forward the
@@ -38,7 +39,7 @@ export type Reply =
    */
   | { readonly status: 'expired' | 'busy' }
   /** The command will never be executed. `why` is an id, not display text. */
-  | { readonly status: 'refused'; readonly why: string };
+  | { readonly status: 'refused'; readonly why: RefusalCode | AbortCode };
 
 /**
  * A message from a server to a client. A reply to RegisterClient has `seq` 0. `client` is present only on the way to a

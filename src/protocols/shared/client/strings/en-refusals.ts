@@ -1,5 +1,6 @@
 /** Why a client's request fails, as a clause, by the code in its result. */
 import { defineStrings } from '#model/language.ts';
+import type { RefusalCode } from '#protocols/shared/client/node/refusal-codes.ts';
 
 export const failureReasonStrings = defineStrings('failure-reasons', {
   'unknown-server': 'there is no such server',
@@ -20,4 +21,13 @@ export const failureReasonStrings = defineStrings('failure-reasons', {
   NOREPLICAS: 'too few replicas are connected (NOREPLICAS)',
   MASTERDOWN: 'the replica has lost its primary (MASTERDOWN)',
   'connection lost': 'the connection is lost',
-});
+  read_only_sql_transaction: 'the server is read-only (read_only_sql_transaction)',
+  ER_OPTION_PREVENTS_STATEMENT: 'the server is read-only (ER_OPTION_PREVENTS_STATEMENT)',
+  READONLY: 'the server is read-only (READONLY)',
+  NotWritablePrimary: 'the server is not a writable primary (NotWritablePrimary)',
+  InterruptedDueToReplStateChange: 'the primary stepped down (InterruptedDueToReplStateChange)',
+  UNBLOCKED: 'the primary became a replica (UNBLOCKED)',
+  Interrupted: 'its wait was cancelled (Interrupted)',
+  WriteConcernTimeout: 'too few replicas confirmed it in time (WriteConcernTimeout)',
+  'ERR WAIT cannot be used with replica instances': 'only a primary can wait for replicas',
+} satisfies Record<RefusalCode, string>);

@@ -2,7 +2,7 @@ import { translate } from '#model/translation.ts';
 import type { fileStoreStoryStrings } from '#protocols/file-store/strings/en-story.ts';
 import { nodeList } from '#translations/zh-Hans/zh-phrases.ts';
 import { zh } from '#translations/zh-Hans/zh-text.ts';
-import { bytes, operation, refusalsChinese } from './zh-phrases.ts';
+import { bytes, operation, explainRefusal, REFUSALS } from './zh-phrases.ts';
 
 function neededChunks(missing: number, total: number): string {
   if (missing !== total) return zh`的 ${missing} 个数据块（共 ${total} 个）`;
@@ -74,13 +74,14 @@ export const table = translate<typeof fileStoreStoryStrings>('fileStoreStory', {
   fetchesAgain: (client, file) => zh`${client} 向数据节点请求 ${file} 还缺少的片段。`,
   assembles: (client, file, size, decoded) =>
     zh`${client} 拼出了 ${file}，共 ${bytes(size)}${decoded === 0 ? '' : zh`，其中 ${decoded} 个数据块是借助校验片段解码的`}。`,
-  ends(client, op, file, outcome) {
+  ends(client, op, file, outcome, reason) {
     const request = operation(op, file);
-    if (outcome === 'fail') return zh`${client} ${request} 失败。`;
+    if (outcome === 'fail') return zh`${client} ${request} 失败，因为${reason}。`;
     if (outcome === 'unknown') return zh`${client} 放弃${request}，结果未知。`;
     return op === 'read' ? zh`${client} 发现文件 ${file} 不存在。` : zh`${client} 得知已成功${request}。`;
   },
-  refuses: (node, client, file, why) => zh`${node} 拒绝了 ${client} 对 ${file} 的请求。${refusalsChinese[why]}`,
+  refusals: REFUSALS,
+  refuses: (node, client, file, why) => zh`${node} 拒绝了 ${client} 对 ${file} 的请求。${explainRefusal(why)}`,
   noResponse: (client, from) => zh`${client} 没有收到${from === null ? '响应' : zh`${from} 的响应`}，于是重发请求。`,
   declaresDead: (node, servers) =>
     zh`${nodeList(servers)} 错过了太多次心跳，${node} 判定${servers.length === 1 ? '它' : '它们'}已失效。`,

@@ -2,7 +2,7 @@ import { shortHash } from '#protocols/file-store/node/content.ts';
 import type { FileStoreNotes, FileStoreRule, IgnoredBecause } from '#protocols/file-store/node/notes.ts';
 import { allOn, noteTexts } from '#translations/texts.ts';
 import { list, zh } from '#translations/zh-Hans/zh-text.ts';
-import { bytes as bytesText, refusalsChinese } from './zh-phrases.ts';
+import { bytes as bytesText, explainRefusal } from './zh-phrases.ts';
 
 export const ignoredChinese: { readonly [because in IgnoredBecause]: string } = {
   'no-such-copy': '它没有符合条件的完好副本',
@@ -28,14 +28,14 @@ export const notesChinese = noteTexts<FileStoreNotes, FileStoreRule>({
   'transfer-times-out': ({ file }, node) => zh`${node} 等待数据节点超时
     节点可能已有变动，所以它再次向元数据服务查询 ${file}。`,
   'request-fails': ({ file, why }, node) => zh`${node} 对 ${file} 的请求失败
-    ${refusalsChinese[why]}`,
+    ${explainRefusal(why)}`,
 
   'redirects-client': ({ client, leader }, node) => zh`${node} 重定向 ${client} 的请求
     ${leader === null ? '它还不知道哪个节点是可以提供服务的 Leader。' : zh`只有 Leader ${leader} 才处理请求。`}`,
   'request-repeated': ({ client, seq }, node) => zh`${node} 识别出重复的请求
     元数据中已有 ${client} 的操作 ${seq}，所以直接确认，不再重复执行。`,
   'refuses-request': ({ client, file, why }, node) => zh`${node} 拒绝 ${client} 对 ${file} 的请求
-    ${refusalsChinese[why]}`,
+    ${explainRefusal(why)}`,
   'upload-planned': (
     { client, file, missing, total },
     node,

@@ -5,7 +5,7 @@ import type { Shortage } from '#protocols/file-store/verify/findings.ts';
 import type { PropertyParams } from '#protocols/file-store/verify/properties.ts';
 import { propertyTexts, titledTexts } from '#translations/texts.ts';
 import { zh } from '#translations/zh-Hans/zh-text.ts';
-import { operation, refusalsChinese } from './zh-phrases.ts';
+import { operation, explainRefusal } from './zh-phrases.ts';
 
 function shortageText({ hash, parts, needed, cause }: Shortage, has: string, where = ''): string {
   if (cause === 'no-metadata-majority') return '多数元数据节点没有运行';
@@ -62,7 +62,7 @@ export const propertiesChinese = propertyTexts<PropertyParams>(
     RequestsSucceed: ({ client, op, file, why }) =>
       why === null
         ? zh`${client} 放弃了${operation(op, file)}。`
-        : zh`${client} 无法${operation(op, file)}。${refusalsChinese[why as Refusal]}`,
+        : zh`${client} 无法${operation(op, file)}。${explainRefusal(why as Refusal)}`,
     FileStored: ({ file }) => zh`文件 ${file} 已保存。`,
   },
 );

@@ -20,4 +20,13 @@ export const table = translate<typeof failureReasonStrings>('failure-reasons', {
   NOREPLICAS: '已连接的从节点太少（NOREPLICAS）',
   MASTERDOWN: '该从节点与主节点的连接已断开（MASTERDOWN）',
   'connection lost': '连接已断开',
+  read_only_sql_transaction: '该节点是只读的（read_only_sql_transaction）',
+  ER_OPTION_PREVENTS_STATEMENT: '该节点是只读的（ER_OPTION_PREVENTS_STATEMENT）',
+  READONLY: '该节点是只读的（READONLY）',
+  NotWritablePrimary: '该节点不是可写的主节点（NotWritablePrimary）',
+  InterruptedDueToReplStateChange: '主节点已退位（InterruptedDueToReplStateChange）',
+  UNBLOCKED: '主节点已变为从节点（UNBLOCKED）',
+  Interrupted: '等待已被取消（Interrupted）',
+  WriteConcernTimeout: '及时确认的从节点太少（WriteConcernTimeout）',
+  'ERR WAIT cannot be used with replica instances': '只有主节点才能等待从节点',
 });
