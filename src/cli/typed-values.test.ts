@@ -8,7 +8,7 @@ import {
 import { hasUnworkableSettings } from '#checks/fuzz/settings-error.ts';
 import { assemble } from '#app/share/scenario.ts';
 import { initialWorld } from '#kernel/initial-world.ts';
-import { linkOf, playRun, replayRun, savedRun } from '#library/run.ts';
+import { linkOf, linkOfFinding, playRun, replayRun, savedRun } from '#library/run.ts';
 import { plugins } from '#protocols/index.ts';
 import { commandLine } from '#testing/command-line.ts';
 
@@ -24,7 +24,8 @@ const allPlugins = () => Promise.all(plugins.map(({ load }) => load()));
 const pluginOf = (protocol: string) => plugins.find(({ name }) => name === protocol)!.load();
 
 const TRANSACTION = 'request c1 put x 1; put y 2; put z 3';
-const HOLDER_CRASHES = '--clients 2 --plan "3s request c1 lock x; 4s request c2 lock x; 5s crash c1"';
+const holderFails = (fault: string) => `--clients 2 --plan "3s request c1 lock x; 4s request c2 lock x; 5s ${fault}"`;
+const HOLDER_CRASHES = holderFails('crash c1');
 
 describe('a timeout that ends an operation', () => {
   test.each([
@@ -196,6 +197,13 @@ describe('a timeout that ends an operation', () => {
       'ring --servers 3 --set retryAfter=2s --plan "1s pause n2,n3; 1100ms request c1>n1 put x 1; 2600ms resume n2,n3"',
     ],
     [false, `${NO_MAJORITY} --set electionTimeout=1s`],
+    ...['crash c1', 'pause c1', 'isolate c1', 'crash c1; 6s restart c1'].map((fault): [boolean, string] => [
+      false,
+      `row-lock --set expiry=never --set poll=1s --until 20s ${holderFails(fault)}`,
+    ]),
+    [false, `row-lock --set expiry=connection --set poll=1s --until 20s ${holderFails('pause c1')}`],
+    [true, `row-lock --set lease=30s --until 20s ${HOLDER_CRASHES}`],
+    [true, `row-lock --set expiry=never --set poll=1s --until 20s ${holderFails('pause c1; 6s resume c1')}`],
     [false, 'raft --servers 3 --set electionTimeout=1s --plan "3s partition n1,n2,n3 | c1; 4s write x = 1"'],
   ])('it is %s that the warning advises a longer wait in %s', async (isAdvised, line) => {
     const { err } = await commandLine(`run ${line} --json`, { plugins });
@@ -283,9 +291,19 @@ describe('a value that is not in force', () => {
     const scenario = Array.from({ length: 40 }, (_, seed) => tests(seed + 1, []).scenario).find(
       (one) => describeLimitedSettings(plugin, one, 'en').length > 0,
     )!;
-    const link = await linkOf(plugin, { version: 1, scenario, script: [], length: 20 });
-    expect((await commandLine(['replay', link], { plugins })).err).toBe('');
+    const link = await linkOfFinding(plugin, { version: 1, scenario, script: [], length: 20 });
+    const { out, err } = await commandLine(['replay', link, '--json'], { plugins });
+    expect(err).toBe('');
+    expect((await commandLine(['replay', JSON.parse(out).link], { plugins })).err).toBe('');
     expect(replayRun(await savedRun(plugins, link)).warnings).toBeUndefined();
+  });
+
+  test('a replay warns about the user’s settings even if the link has no checksum', async () => {
+    const plugin = await pluginOf('zookeeper-lock');
+    const { scenario } = assemble(plugin, { settings: { sessionTimeout: '30s' } });
+    const link = await linkOf(plugin, { version: 1, scenario, script: [], length: 20 });
+    expect((await commandLine(['replay', link], { plugins })).err).toContain('the run uses 4 s');
+    expect(replayRun(await savedRun(plugins, link)).warnings).toEqual([expect.stringContaining('the run uses 4 s')]);
   });
 
   test('more copies than servers get a warning, but the default does not', async () => {

@@ -14,6 +14,7 @@ import { splitPlan } from '#model/plan-lines.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { exemptionOf } from '#model/property.ts';
 import { traceUntil, type Trace } from '#model/trace.ts';
+import { asFinding } from '#app/share/shared.ts';
 import { BadInput } from './bad-input.ts';
 import { throwFirstLoadError, knownRules, LANGUAGE, strings } from './input.ts';
 import { propertiesOf } from './result.ts';
@@ -44,7 +45,7 @@ export async function fuzzProtocol(
   if (found !== null) {
     const trace = await shrinkViolation(found, plugin, spawn);
     const small = replayRun(
-      { plugin, shared: { trace, position: trace.length, checksum: null } },
+      { plugin, shared: asFinding(plugin, { trace, position: trace.length, checksum: null }) },
       found.verdict.property,
     );
     const { ok, reason, violation, steps, laws, nothingToJudge, properties, propertyDetails, outcome } = small;

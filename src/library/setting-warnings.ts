@@ -10,12 +10,8 @@ import type { Scenario } from '#model/trace.ts';
 import { LANGUAGE } from './input.ts';
 import type { RunRecord } from './record.ts';
 
-/**
- * Random tests and the shrinker choose their own settings. Their links have no checksum, unlike the runs that the page
- * and `run` save. A scenario file has no events.
- */
-export function hasUsersSettings({ checksum, trace }: Shared): boolean {
-  return checksum !== null || trace.length === 0;
+export function hasUsersSettings({ provenance }: Shared): boolean {
+  return provenance?.hasRandomSettings !== true;
 }
 
 /** Only the `typed` settings are reported as unused. */

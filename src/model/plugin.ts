@@ -77,6 +77,8 @@ export interface ProtocolPlugin<S = unknown, M = unknown, D = unknown, G = unkno
   readonly settingConditions?: SettingConditions;
   /** For the settings that others limit. Unlike `unworkableSettings`, this never excuses a failure in a random test. */
   readonly valuesInForce?: (env: Env) => readonly ValueInForce[];
+  /** Whether a client that has failed may block the others for good, as the holder of a lock without a lease does. */
+  readonly waitsForFailedClients?: (scenario: Scenario) => boolean;
   readonly rules: readonly Rule[];
   readonly spec: Spec | null;
   readonly commands: CommandLanguage;

@@ -23,6 +23,7 @@ export const LINK_PARTS: ReadonlyMap<string, PartKind> = new Map(
     view: /^lab$/,
     lang: 'name',
     ask: 'text',
+    settings: /^random$/,
     // Comparisons
     b: 'packed',
     bt: NUMBER,

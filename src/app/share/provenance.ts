@@ -1,8 +1,10 @@
-/** What is known about a run because of how it was opened. It does not affect the run, and no link or file keeps it. */
+/** What is known about a run because of how it was opened. It does not affect the run, and no file keeps it. */
 import type { Plain } from '#model/protocol.ts';
 import type { Sentence } from '#model/sentence.ts';
 
 export interface Provenance {
+  /** A search chose the settings, so the user gets no advice on them. This is the only field that a link keeps. */
+  readonly hasRandomSettings?: boolean;
   /** The fixes that the run lacks because it came in an old format. */
   readonly omittedFixes?: OmittedFixes | undefined;
   /** What the lab assumed and left out when it read the start from a file or a table. */

@@ -99,6 +99,13 @@ export function withStartNotes(shared: Shared, notes: readonly Sentence[]): Shar
   return { ...shared, provenance: { ...provenance, startNotes: [...notes, ...(provenance?.startNotes ?? [])] } };
 }
 
+/** Marks a run that a search has found, unless all its settings have their defaults. */
+export function asFinding(plugin: ProtocolPlugin, shared: Shared): Shared {
+  const { config } = shared.trace.scenario;
+  if (plugin.protocol.settings.every(({ key, value }) => (config[key] ?? value) === value)) return shared;
+  return { ...shared, provenance: { ...shared.provenance, hasRandomSettings: true } };
+}
+
 export function notOpened(loadError: LoadError): Opened {
   return { plugin: null, shared: null, loadError };
 }

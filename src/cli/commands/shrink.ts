@@ -3,7 +3,7 @@ import { matchName } from '#base/names.ts';
 import { AUDIT } from '#checks/audit-requests.ts';
 import { PROMISES } from '#checks/properties.ts';
 import { shrinkRun } from '#library/fuzz.ts';
-import { linkOf } from '#library/run.ts';
+import { linkOfFinding } from '#library/run.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { choicesOf } from '#model/trace.ts';
 import { singleArgument } from '#cli/arguments.ts';
@@ -41,7 +41,7 @@ export const shrink = defineCommand({
     const { property, trace: small } = await shrinkRun(plugin, shared.trace, wanted);
     const document: ShrinkDocument = {
       law: property,
-      link: await linkOf(plugin, small),
+      link: await linkOfFinding(plugin, small),
       events: small.length,
       choices: choicesOf(small),
       before: { events: shared.trace.length, choices: choicesOf(shared.trace) },

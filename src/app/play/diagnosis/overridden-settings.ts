@@ -108,11 +108,19 @@ export function describeDefaultTimeouts(
   const expired = plugin.protocol.settings.filter((setting) => endedBy(setting).length > 0);
   const raised = expired.length === 0 ? [] : raisedTimes(plugin, scenario);
   if (raised.length === 0) return [];
+  const isBlocked = hasFailedClient(world, scenario) && plugin.waitsForFailedClients?.(scenario) === true;
   return expired.map((setting) => {
     const clients = new Set(endedBy(setting).map(({ client }) => client));
-    const canWait = [...clients].some((client) => areConnected(world, [client, ...scenario.servers]));
+    const canWait = !isBlocked && [...clients].some((client) => areConnected(world, [client, ...scenario.servers]));
     return diagnosisStrings[language].defaultTimeout(setting.key, Number(setting.value), raised, canWait);
   });
+}
+
+/** A client that has restarted no longer knows what it held. */
+function hasFailedClient(world: World, { servers }: Scenario): boolean {
+  return Object.entries(world.nodes).some(
+    ([node, { boots }]) => !servers.includes(node) && (boots > 1 || !areConnected(world, [node, ...servers])),
+  );
 }
 
 /** Otherwise a fault still lasts, and the request might time out however long it waited. */

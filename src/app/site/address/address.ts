@@ -63,7 +63,7 @@ const loadShareStrings = () => import('#app/share/strings/strings.ts');
 
 /** Returns the current branch and position in the form that links and files store. */
 export function sharedRun(lab: Lab): Shared {
-  const { branch, cursor, about } = lab.store.getState();
+  const { branch, cursor, about, provenance } = lab.store.getState();
   const { origin, moments } = branch;
   const { world } = moments.at(-1)!;
   const earlier = origin?.checkpoint.seq ?? 0;
@@ -72,6 +72,7 @@ export function sharedRun(lab: Lab): Shared {
     position: earlier + cursor,
     checksum: signature(origin === undefined ? world : inWholeRun(world, origin)),
     ...(about === '' ? {} : { about }),
+    ...(provenance.hasRandomSettings && { provenance: { hasRandomSettings: true } }),
   };
 }
 

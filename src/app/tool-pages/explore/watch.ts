@@ -5,7 +5,7 @@ import { play } from '#kernel/replay.ts';
 import { scriptScheduler, clockScheduler } from '#kernel/schedule.ts';
 import type { Trace } from '#model/trace.ts';
 import { encodeLink } from '#app/share/codec.ts';
-import type { Shared } from '#app/share/shared.ts';
+import { asFinding, type Shared } from '#app/share/shared.ts';
 import { signature } from '#app/share/signature.ts';
 import type { Lab } from '#app/lab.ts';
 import { startNodes } from '#app/play/scenarios/open-scenario.ts';
@@ -13,7 +13,8 @@ import { controllerOf } from '#app/play/stepping/controller.ts';
 import type { Finding } from './job.ts';
 
 /** Wraps the whole run for sharing. */
-function shared({ protocol }: ProtocolPlugin, trace: Trace, position = trace.length): Shared {
+function shared(plugin: ProtocolPlugin, trace: Trace, position = trace.length): Shared {
+  const { protocol } = plugin;
   let world = initialWorld(protocol, trace.scenario);
   for (const moment of play(
     protocol,
@@ -22,7 +23,7 @@ function shared({ protocol }: ProtocolPlugin, trace: Trace, position = trace.len
     trace.length,
   ))
     world = moment.world;
-  return { trace, position, checksum: signature(world) };
+  return asFinding(plugin, { trace, position, checksum: signature(world) });
 }
 
 /** The maximum number of events to play back. */

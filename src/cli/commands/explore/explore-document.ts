@@ -11,7 +11,7 @@ import { variantSetup, type Setup } from '#model/search-config.ts';
 import type { ExploreDocument } from '#cli/documents.ts';
 import { namesIn } from '#cli/state-lines.ts';
 import { exploredStates, variantNames } from '#library/explore.ts';
-import { linkOf } from '#library/run.ts';
+import { linkOfFinding } from '#library/run.ts';
 import { withSearchError, withUnjudged } from '#library/states.ts';
 import type { PropertyStates } from '#library/types.ts';
 import { cli, LANGUAGE } from '#cli/strings/strings.ts';
@@ -69,7 +69,7 @@ export async function exploreDocument(
       fired: Object.keys(coverage).filter((note) => coverage[note]! > 0),
       never: Object.keys(coverage).filter((note) => coverage[note] === 0),
     },
-    violation: plugin === null || proof === null ? null : await linkOf(plugin, proof.trace),
+    violation: plugin === null || proof === null ? null : await linkOfFinding(plugin, proof.trace),
     steps:
       plugin === null || proof === null
         ? (first?.stages.slice(1).map(({ action }) => action) ?? [])

@@ -4,7 +4,7 @@ import { shortName } from '#model/own-name.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Setup } from '#model/search-config.ts';
 import { BadInput, EXIT, writeJson, type Context } from '#cli/command.ts';
-import { linkOf } from '#library/run.ts';
+import { linkOfFinding } from '#library/run.ts';
 import { cli, LANGUAGE } from '#cli/strings/strings.ts';
 import type { LivenessDocument } from '#cli/documents.ts';
 
@@ -38,7 +38,7 @@ export async function answerLiveness(
     goal,
     timers: early ? 'early' : 'patient',
     ...found,
-    link: trace === null ? null : await linkOf(plugin, trace),
+    link: trace === null ? null : await linkOfFinding(plugin, trace),
   } as const;
   const document: LivenessDocument = {
     subject: shortName(plugin.protocol.name),

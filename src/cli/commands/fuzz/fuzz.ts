@@ -10,7 +10,7 @@ import type { FuzzProgress, FuzzRange } from '#hosts/fuzz/pool.ts';
 import { fuzzedStates, notGuaranteedOf, runFuzzer, shrinkViolation } from '#library/fuzz.ts';
 import { knownRules } from '#library/input.ts';
 import { violationOf } from '#library/result.ts';
-import { linkOf, replayRun } from '#library/run.ts';
+import { linkOfFinding, replayRun } from '#library/run.ts';
 import { isShortName, shortName } from '#model/own-name.ts';
 import { countedNotes, type ProtocolPlugin } from '#model/plugin.ts';
 import { explainRefusal } from '#model/strings/strings.ts';
@@ -194,7 +194,7 @@ async function documentOf(
             seed: found.seed,
             events: small.length,
             choices: choicesOf(small),
-            link: await linkOf(plugin, small),
+            link: await linkOfFinding(plugin, small),
             found: { events: found.trace.length, choices: choicesOf(found.trace) },
           },
     properties,

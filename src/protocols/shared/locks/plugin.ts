@@ -104,6 +104,11 @@ export function lockPlugin<T extends ServiceTypes, O, W extends Pick<ProtocolStr
       ...logProperties,
     ].toSorted((a, b) => Number(a.kind === 'sometimes') - Number(b.kind === 'sometimes')),
     observer,
+    waitsForFailedClients(scenario) {
+      const observed = observer.initial(scenario);
+      // The time of a hand-over is bounded only with all rules on.
+      return scenario.off.length > 0 || checker.handOver(observed.cluster, observed) === Infinity;
+    },
     olderChecks: {
       partsOf: (property) => olderPartsOf(property, checker, rules, [...olderProperties, ...own.properties]),
     },
