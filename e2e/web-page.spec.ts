@@ -136,7 +136,8 @@ test('the command line saves an own protocol, which needs consent', async ({ pag
   const code = test.info().outputPath('mine.ts');
   writeFileSync(code, `// </script>\n${readFileSync('src/protocols/own/examples/bully.ts', 'utf8')}`);
   const report = cli('run', code, '--events', '12', '--html', first);
-  expect(cli('replay', first, '--html', second)).toBe(report);
+  // A replay has no flag that makes it longer.
+  expect(cli('replay', first, '--html', second)).toBe(report.replace(' Raise --events to see them.', ''));
   const problems = watchProblems(page);
   await page.goto(pathToFileURL(second).href);
   await page.getByRole('dialog', { name: 'Run this code?' }).getByRole('button', { name: 'Run', exact: true }).click();

@@ -49,6 +49,7 @@ MongoDB replication | MongoDB | Replication Internals | GitHub | https://github.
 Redis WAIT | Redis | WAIT | Redis commands | https://redis.io/docs/latest/commands/wait/
 DynamoDB lock client | Amazon Web Services | Amazon DynamoDB Lock Client | GitHub | https://github.com/awslabs/amazon-dynamodb-lock-client
 Kubernetes leaderelection | The Kubernetes Authors | client-go, package leaderelection | | https://pkg.go.dev/k8s.io/client-go/tools/leaderelection
+PostgreSQL asynchronous commit | The PostgreSQL Global Development Group | Asynchronous Commit | PostgreSQL documentation | https://www.postgresql.org/docs/current/wal-async-commit.html
 PostgreSQL explicit locking | The PostgreSQL Global Development Group | Explicit Locking | PostgreSQL documentation | https://www.postgresql.org/docs/current/explicit-locking.html
 PostgreSQL continuous archiving | The PostgreSQL Global Development Group | Continuous Archiving and Point-in-Time Recovery (PITR) | PostgreSQL documentation | https://www.postgresql.org/docs/current/continuous-archiving.html
 PostgreSQL pg_combinebackup | The PostgreSQL Global Development Group | pg_combinebackup | PostgreSQL documentation | https://www.postgresql.org/docs/current/app-pgcombinebackup.html
