@@ -21,7 +21,7 @@ export const SHARDED_STORE_DIFFERENCES: readonly Difference[] = [
   {
     situation: 'The new owner is down during a move',
     real: 'MongoDB’s old owner keeps serving reads and writes.',
-    lab: 'Serves the shard nowhere until the new owner is back, even if that group is told to leave.',
+    lab: 'Serves the shard nowhere until the new owner is back, even after `leave`.',
     source: 'measured',
     run: {
       ...SMALL_CLUSTER,
