@@ -27,7 +27,10 @@ export async function bundlePreloadScript(): Promise<string> {
   return outputFiles[0]!.text;
 }
 
-/** Every address needs the frame, so the browser requests it together with the entry script. */
+/**
+ * Every address needs the frame, so the browser requests it together with the entry script. The frame comes first because it
+ * takes longest to compile, which then overlaps with the other downloads.
+ */
 export function addPreloads(
   html: string,
   assets: readonly string[],
@@ -45,7 +48,7 @@ export function addPreloads(
     });
   const table = JSON.stringify(listPreloads(page, workers, frame));
   return html
-    .replace('</head>', () => `${links.join('\n')}\n</head>`)
+    .replace('<script type="module"', (entry) => [...links, entry].join('\n'))
     .replace(new RegExp(`id="${PRELOADS_ID}">`), (tag) => tag + table);
 }
 
