@@ -23,6 +23,8 @@ import { beginOnPage, routes } from './routes.ts';
 const LONG_REPLAY_MS = 200;
 /** How long the first picture waits for the parts of the screen. Any that are later appear when they arrive. */
 const MAX_WAIT_FOR_PARTS_MS = 1_000;
+/** How long the start of the workers gives way to other work, such as an early press. */
+const MAX_WAIT_FOR_IDLE_MS = 300;
 
 const sleep = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
 const isReplaying = ({ progress }: LabState): boolean => progress !== null;
@@ -48,7 +50,7 @@ export async function showLab(
       ),
     );
     reveal();
-    requestAnimationFrame(() => setTimeout(() => void lab.run.startWorkers()));
+    requestAnimationFrame(() => runWhenIdle(() => void lab.run.startWorkers()));
   };
 
   lab.run.postponeWorkers();
@@ -70,6 +72,12 @@ export async function showLab(
   else keepPreferences(lab.store);
   const address = location.hash !== hash ? 'typed' : isOpened ? 'opened' : 'failed';
   syncAddress(lab, plugins, routes, { address, since });
+}
+
+/** Safari has no `requestIdleCallback`. */
+function runWhenIdle(task: () => void): void {
+  if (typeof requestIdleCallback === 'function') requestIdleCallback(task, { timeout: MAX_WAIT_FOR_IDLE_MS });
+  else setTimeout(task);
 }
 
 /** Loads what the run screen would otherwise suspend for. The part that needs it reports a failure. */
