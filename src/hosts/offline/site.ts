@@ -49,6 +49,8 @@ export const PRELOADS_ID = 'preloads';
 
 /** Tells the script in `index.html` that the frame has arrived. Its detail is the address's subject, or null. */
 export const SUBJECT_EVENT = 'lab-subject-found';
+/** The page dispatches this on `window` when it replaces the loading screen. */
+export const SHOWN_EVENT = 'lab-shown';
 
 export interface Preloads {
   readonly files: readonly string[];

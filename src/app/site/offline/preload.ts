@@ -10,7 +10,7 @@ import { fromBase64url } from '#app/share/base64url.ts';
 import { findFirstLanguage, splitLanguage } from '#app/site/address/link-language.ts';
 import { parseScenarioAddress } from '#app/site/address/site-address.ts';
 import { DEFAULT_PREFERENCES } from '#app/state.ts';
-import { PRELOADS_ID, SUBJECT_EVENT, type Part, type Preloads } from '#hosts/offline/site.ts';
+import { PRELOADS_ID, SHOWN_EVENT, SUBJECT_EVENT, type Part, type Preloads } from '#hosts/offline/site.ts';
 
 type Priority = 'high' | 'low';
 
@@ -43,8 +43,12 @@ function preloadFirstPicture(subject: string | null | undefined): void {
 function preloadRest(subject: string | null): void {
   preloadFirstPicture(subject);
   const parts = findRules(subject).map(([, part]) => part);
-  for (const index of parts.flatMap(({ workers }) => workers)) request(index, 'low', false);
   for (const part of parts) requestForPage(part, 'low');
+  const requestForWorkers = (): void => {
+    for (const index of parts.flatMap(({ workers }) => workers)) request(index, 'low', false);
+  };
+  // Even requesting these takes processor time, so they also wait until the first picture has been painted.
+  addEventListener(SHOWN_EVENT, () => requestAnimationFrame(() => setTimeout(requestForWorkers)));
 }
 
 /** A link without `open=` opens the Timeline, unless it names a mode or the screen has no room (`screen-place.ts`). */
