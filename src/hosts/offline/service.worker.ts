@@ -36,11 +36,18 @@ let broken: { readonly build: string; readonly until: number } | null = null;
 /** The stored page was opened because the host did not answer, and the host has answered nothing since. */
 let isHostSilent = false;
 
+/** The requests to a silent host whose time has not run out yet. */
+const limited = new Set<AbortController>();
+
 /** Makes a request to a silent host fail soon, so that the page goes on without a file that is not stored. */
 function limitWait(request: Request): Request {
   if (!isHostSilent) return request;
   const controller = new AbortController();
-  setTimeout(() => isHostSilent && controller.abort(), SILENT_HOST_TIMEOUT_MS);
+  limited.add(controller);
+  setTimeout(() => {
+    limited.delete(controller);
+    if (isHostSilent) controller.abort();
+  }, SILENT_HOST_TIMEOUT_MS);
   return new Request(request, { signal: controller.signal });
 }
 
@@ -67,6 +74,8 @@ self.addEventListener('install', (event) => event.waitUntil(self.skipWaiting()))
 self.addEventListener('activate', (event) => event.waitUntil(self.clients.claim()));
 self.addEventListener('message', (event) => event.waitUntil(offerStoredVersion(event)));
 self.addEventListener('fetch', (event) => {
+  // If the host responds to the new page, the old page's requests would never time out, and could block the new ones.
+  if (event.request.mode === 'navigate' && isHostSilent) for (const controller of limited) controller.abort();
   if (event.request.mode === 'navigate' && !isStartPage(event.request.url))
     event.waitUntil(fetch(scope, { cache: 'no-cache', redirect: 'manual' }).then(removeUnlessLab, () => undefined));
 });
