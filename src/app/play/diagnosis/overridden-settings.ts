@@ -36,7 +36,7 @@ export function describeLimitedSettings(
     const asked = Number(env.config[key]);
     if (value === asked || !(changed.includes(key) || (needs !== null && changed.includes(needs[0])))) return [];
     const isTime = protocol.settings.some((one) => one.key === key && one.kind === 'number' && one.unit === 'ms');
-    // Nobody has asked for a default, so it is no reason to undo the setting that limits it.
+    // The user did not choose the default, so it is no reason to undo the setting that limits it.
     const hasRemedy = needs !== null && changed.includes(key) && accepts(plugin, scenario, ...needs);
     return [diagnosisStrings[language].limited(inForce, asked, isTime, hasRemedy)];
   });

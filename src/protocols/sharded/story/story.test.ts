@@ -98,7 +98,7 @@ const MOVES = [
 ] as const;
 
 test.each(MOVES)(
-  'after “%s” with %j, each shard is told as stored before it is told as deleted',
+  'after “%s” with %j, the rounds report each shard’s arrival before its deletion',
   async (plan, config) => {
     for (const seed of consecutiveSeeds(8, 1)) {
       const lines = parsePlan(plan.replaceAll(' / ', '\n'));

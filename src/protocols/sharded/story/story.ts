@@ -133,7 +133,7 @@ function moveLines(strings: ShardedStoryStrings): Lines {
     installed: {
       name: names.install,
       weight: 'result',
-      // A deletion reads like a loss, unless the shard's arrival was told first.
+      // A deletion reads like a loss, unless the shard's arrival is reported first.
       isAlwaysTold: true,
       isSeparateRole: true,
       standsAlone: true,
