@@ -174,3 +174,19 @@ test('continuous Play reaches the conclusion, and a reload returns to it', async
   await page.reload();
   await expect(lab.sentence).toContainText('n3 still acts as a leader');
 });
+
+test('Play keeps describing the run while the code of its conclusion downloads', async ({ lab, page }) => {
+  let release!: () => void;
+  const released = new Promise<void>((resolve) => (release = resolve));
+  await page.route('**/Conclusion-*.js', (route) => released.then(() => route.continue()));
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto('#/raft/election-and-write');
+  await lab.controls.getByRole('button', { name: 'Speed: 1×' }).click();
+  await page.getByRole('menuitemradio', { name: 'Continuous' }).click();
+  await lab.play();
+  await expect(page).toHaveURL(/conclusion/, { timeout: 45_000 });
+  await expect(lab.sentence).toContainText('n3 leads');
+  await expect(lab.narration).toHaveAttribute('data-kind', 'present');
+  release();
+  await expect(lab.narration).toHaveAttribute('data-kind', 'ending');
+});
