@@ -4,7 +4,7 @@ import { randomInt } from 'node:crypto';
 import { parseArgs } from 'node:util';
 import { plugins } from '#protocols/index.ts';
 import { soakWalks } from '#testing/walk/walk.ts';
-import { soakSubject } from './soak.ts';
+import { listStages, soakSubject } from './soak.ts';
 
 const USAGE = 'Usage: npm run soak -- [SUBJECT…] [--minutes M] [--from SEED] [--deep]';
 const ACTIONS_PER_MINUTE = 40;
@@ -40,11 +40,10 @@ async function soak(): Promise<number> {
   let failures = 0;
   for (const source of plugins.filter(({ name }) => positionals.length === 0 || positionals.includes(name))) {
     const plugin = await source.load();
-    const hasDeep = (await plugin.randomTests()).deep !== undefined;
-    const stages = [...(values.deep ? [] : [false]), ...(hasDeep ? [true] : [])];
-    for (const isDeep of stages) {
+    const stages = (await listStages(plugin)).filter(({ isDeep }) => isDeep || !values.deep);
+    for (const stage of stages) {
       const end = readProcessorMinutes() + minutes / stages.length;
-      failures += await soakSubject(plugin, from, () => readProcessorMinutes() < end, console.log, isDeep);
+      failures += await soakSubject(plugin, from, () => readProcessorMinutes() < end, console.log, stage);
     }
   }
   const includes = (name: string): boolean => (positionals.length === 0 && !values.deep) || positionals.includes(name);

@@ -3,9 +3,10 @@ import type { Protocol } from '#model/protocol.ts';
 import type { RandomTests } from '#model/random-test.ts';
 import { parsePlan } from '#model/text.ts';
 import ring from '#protocols/ring/index.ts';
+import sharded from '#protocols/sharded/index.ts';
 import { withThrowingCheck } from '#testing/planted-bug.ts';
 import { presetOf } from '#testing/scenario-run.ts';
-import { soakSubject } from './soak.ts';
+import { listStages, soakSubject } from './soak.ts';
 
 const { scenario } = presetOf(ring, 'clockwise-write');
 const plan = parsePlan('10ms request c1>n3 put x 1');
@@ -21,7 +22,7 @@ async function soak(tests: RandomTests, protocol: Protocol = ring.protocol, isDe
     7,
     () => ++runs < 2,
     (line) => lines.push(line),
-    isDeep,
+    { isDeep },
   );
   return { failures, lines };
 }
@@ -84,4 +85,19 @@ test('a checker that throws is a failure of its seed', async () => {
     ),
   ).toBe(1);
   expect(lines[0]).toBe('ring: Error: planted\n  npm run lab -- fuzz ring --from 7 --seeds 1');
+});
+
+test('a fault that needs groups with their own servers is found by the stages that pin that setting', async () => {
+  const boot: Protocol['boot'] = (env, disk, clock) => {
+    if (env.config['ownServers'] === true && env.self === 'n1') throw new Error('planted');
+    return sharded.protocol.boot(env, disk, clock);
+  };
+  const plugin = { ...sharded, protocol: { ...sharded.protocol, boot } };
+  const stages = await listStages(plugin);
+  expect(stages.map(({ isDeep }) => isDeep)).toEqual([false, true, false, true]);
+  const lines: string[] = [];
+  const print = (line: string) => lines.push(line);
+  for (const stage of stages.slice(2)) expect(await soakSubject(plugin, 7, () => false, print, stage)).toBe(1);
+  expect(lines[0]).toMatch(/npm run lab -- fuzz sharded --set ownServers=true --from 7 --seeds 1$/);
+  expect(lines[2]).toMatch(/npm run lab -- fuzz sharded --deep --set ownServers=true --from 7 --seeds 1$/);
 });

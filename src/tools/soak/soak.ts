@@ -3,6 +3,16 @@ import { DeepFuzzer } from '#checks/fuzz/deep/deep-fuzzer.ts';
 import { Fuzzer } from '#checks/fuzz/fuzzer.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { RandomTests } from '#model/random-test.ts';
+import type { Scenario } from '#model/trace.ts';
+
+/** By protocol, settings that change the cluster but that its random tests never choose. They get a stage of their own. */
+const PINNED_SETTINGS: { readonly [protocol: string]: Scenario['config'] } = { sharded: { ownServers: true } };
+
+/** One kind of search, which gets an equal share of the subject's time. */
+export interface Stage {
+  readonly isDeep: boolean;
+  readonly settings?: Scenario['config'];
+}
 
 interface SoakFailure {
   /** The violated property, or the error that the test threw. */
@@ -15,9 +25,24 @@ interface SoakedSeed {
   readonly failure: SoakFailure | null;
 }
 
-function soakSeed(plugin: ProtocolPlugin, tests: RandomTests, seed: number, isDeep: boolean): SoakedSeed {
-  const command = `npm run lab -- fuzz ${plugin.protocol.name}${isDeep ? ' --deep' : ''} --from ${seed} --seeds 1`;
-  const fuzzer = new (isDeep ? DeepFuzzer : Fuzzer)(plugin, tests, { off: [], from: seed, step: 1 });
+export async function listStages(plugin: ProtocolPlugin): Promise<readonly Stage[]> {
+  const hasDeep = (await plugin.randomTests()).deep !== undefined;
+  const stages = (hasDeep ? [false, true] : [false]).map((isDeep): Stage => ({ isDeep }));
+  const settings = PINNED_SETTINGS[plugin.protocol.name];
+  return settings === undefined ? stages : [...stages, ...stages.map((stage) => ({ ...stage, settings }))];
+}
+
+const formatSettings = ({ settings = {} }: Stage): string =>
+  Object.entries(settings)
+    .map(([key, value]) => ` --set ${key}=${String(value)}`)
+    .join('');
+
+function soakSeed(plugin: ProtocolPlugin, tests: RandomTests, seed: number, stage: Stage): SoakedSeed {
+  const { isDeep, settings } = stage;
+  const flags = `${isDeep ? ' --deep' : ''}${formatSettings(stage)} --from ${seed} --seeds 1`;
+  const command = `npm run lab -- fuzz ${plugin.protocol.name}${flags}`;
+  const options = { off: [], from: seed, step: 1, ...(settings && { shape: { settings } }) };
+  const fuzzer = new (isDeep ? DeepFuzzer : Fuzzer)(plugin, tests, options);
   fuzzer.last = seed;
   try {
     const found = fuzzer.advance(Infinity);
@@ -34,13 +59,13 @@ export async function soakSubject(
   from: number,
   hasTimeLeft: () => boolean,
   print: (line: string) => void,
-  isDeep = false,
+  stage: Stage = { isDeep: false },
 ): Promise<number> {
-  const { name } = plugin.protocol;
+  const name = plugin.protocol.name + formatSettings(stage);
   const tests = await plugin.randomTests();
   const total = { runs: 0, events: 0, failures: 0 };
   do {
-    const { events, failure } = soakSeed(plugin, tests, from + total.runs, isDeep);
+    const { events, failure } = soakSeed(plugin, tests, from + total.runs, stage);
     total.runs += 1;
     total.events += events;
     if (failure === null) continue;
@@ -48,7 +73,7 @@ export async function soakSubject(
     print(`${name}: ${failure.what}\n  ${failure.command}`);
   } while (hasTimeLeft());
   print(
-    `${name}: ${total.runs} ${isDeep ? 'deep searches' : 'runs'} from seed ${from}, ${total.events} events, ${total.failures} failed`,
+    `${name}: ${total.runs} ${stage.isDeep ? 'deep searches' : 'runs'} from seed ${from}, ${total.events} events, ${total.failures} failed`,
   );
   return total.failures;
 }
