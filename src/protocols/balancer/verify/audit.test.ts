@@ -33,6 +33,27 @@ test('the audit waits until nginx tries its servers again after an outage', asyn
   expect(await auditPlan(balancer, OUTAGE, { network, settings })).toMatchObject(PASSED);
 });
 
+const BACKLOG = '0s request c1 load 200/s; 300ms request c1 load off';
+const BREAKER_WITH_QUEUE = {
+  product: 'haproxy',
+  servers: 1,
+  rate: 0,
+  maxConnections: 1,
+  queueTimeout: 0,
+  maxFails: 1,
+  failTimeout: 500,
+  retryOn: '503',
+  dropExpired: true,
+  check: true,
+  checkKind: 'connect',
+  checkInterval: 200,
+  clientTimeout: 100,
+};
+
+test('the audit waits while expired requests in the queue fail one trial of the circuit breaker each', async () => {
+  expect(await auditPlan(balancer, BACKLOG, { network, settings: BREAKER_WITH_QUEUE })).toMatchObject(PASSED);
+});
+
 /** A balancer that keeps every server out for good once it has failed. */
 const neverRetries = withStep<BalancerState, ProxyMessage>(balancer, (state, input, step) => {
   if (state.role !== 'balancer') return step(state, input);
@@ -68,4 +89,9 @@ test.each([
   const { failure, trace } = await auditPlan(planted, OUTAGE, parts);
   expect(failure).toMatchObject({ check: 'succeeds', server: 'lb1' });
   expect(trace.script.map(([, , { type }]) => type)).not.toContain('restart');
+});
+
+test('the audit fails if a circuit breaker with a queue never tries its server again', async () => {
+  const { failure } = await auditPlan(neverRetries, BACKLOG, { network, settings: BREAKER_WITH_QUEUE });
+  expect(failure).toMatchObject({ check: 'succeeds', server: 'lb1' });
 });

@@ -12,12 +12,14 @@ import { clockCorrections, loadResets, request, timesLongest } from '#protocols/
  * as long with a circuit breaker. A trial can fail at a healthy server too, so the audit waits through three of the longest
  * pauses. Restarting the balancer would also hide a bug in it.
  */
-const FAIL_TIMEOUTS = 24;
+const SPARE_PAUSES = 3;
+const FAIL_TIMEOUTS_PER_PAUSE = 8;
 
 export function balancerAudit(run: AuditedRun): AuditPlan {
   const restored = layersOf(run.env).balancers.flatMap((self) => enableServers(run.env, self));
+  const pausesMs = (SPARE_PAUSES + countWaiting(run)) * FAIL_TIMEOUTS_PER_PAUSE * longestFailTimeout(run.env);
   return {
-    patience: 30_000 + timesLongest(run, 2, 'clientTimeout') + FAIL_TIMEOUTS * longestFailTimeout(run.env),
+    patience: 30_000 + timesLongest(run, 2, 'clientTimeout') + pausesMs,
     servers: entriesOf(run.env),
     resets: [...loadResets(run, 'fail', 'slowdown'), ...restored],
     repairs: [...clockCorrections(run), ...restartsOfStuck(run)],
@@ -31,6 +33,14 @@ export function balancerAudit(run: AuditedRun): AuditPlan {
 function longestFailTimeout(env: AuditedRun['env']): Millis {
   const servers = layersOf(env).balancers.flatMap((self) => proxyConfigOf({ ...env, self }).pool.servers);
   return Math.max(0, ...servers.filter(({ maxFails }) => maxFails > 0).map(({ failTimeoutMs }) => failTimeoutMs));
+}
+
+/** A request that has expired in a balancer's queue can be sent as a trial and fail, which costs one more pause. */
+function countWaiting({ env, world }: AuditedRun): number {
+  return layersOf(env).balancers.flatMap((node) => {
+    const state = world.nodes[node]!.state as BalancerState | null;
+    return state === null ? [] : valuesOf(state.requests).filter(({ waiting }) => waiting !== null);
+  }).length;
 }
 
 function enableServers(env: AuditedRun['env'], self: NodeId): readonly Choice[] {
