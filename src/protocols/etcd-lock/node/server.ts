@@ -56,7 +56,7 @@ const rules: ReplicaRules<Lessor, Message, Event, Turn> = {
   initial: () => ({ primary: false, expired: {}, rounds: {}, granted: {}, countdowns: {}, watches: {} }),
   message(turn, from, message) {
     if (message.type === 'Connect' || message.type === 'Pong') return;
-    if (message.type === 'Ping') return turn.send(from, { type: 'Pong' });
+    if (message.type === 'Ping') return turn.send(from, { type: 'Pong', hasWatch: from in turn.local.watches });
     if (message.type === 'LeaseRevoke') return turn.propose(message);
     const asked = unwrap(turn, from, message);
     if (asked === null) return;

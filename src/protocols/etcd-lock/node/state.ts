@@ -94,8 +94,11 @@ export type Answer =
   | { readonly type: 'WatchCancelled' }
   | { readonly type: 'Deleted' };
 
-/** A transport keep-alive and its acknowledgement. */
-type Ping = { readonly type: 'Ping' } | { readonly type: 'Pong' };
+/**
+ * A transport keep-alive and its acknowledgement. A restarted server would reset the connection instead, which the lab
+ * models with `hasWatch: false`.
+ */
+type Ping = { readonly type: 'Ping' } | { readonly type: 'Pong'; readonly hasWatch: boolean };
 
 /** A transaction on a list, on the condition that the client's key is still the one that got the lock. */
 export type GuardedTxn = Called<{ readonly type: 'GuardedTxn'; readonly request: ResourceRequest }>;

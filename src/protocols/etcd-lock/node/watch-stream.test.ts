@@ -42,6 +42,12 @@ describe.each([false, true])('with dialKeepAlive %s', { tags: 'slow' }, (dialKee
   });
 });
 
+test.each([false, true])('a watch moves when its server restarts quickly (dialKeepAlive %s)', (dialKeepAlive) => {
+  const plan = `${STRANDED}; 5s crash n3; 5010ms restart n3; 5100ms heal; 6s request c1 unlock x`;
+  const settings = { dialKeepAlive, ttl: 10_000, giveUpAfter: 8_000 };
+  expect(outcomesOf(plan, settings)).toEqual(['lock', 'lock', expect.anything()]);
+});
+
 describe('with requireLeader', { tags: 'slow' }, () => {
   const settings = { requireLeader: true };
 

@@ -9,9 +9,10 @@ import { call, pinLockCall, type Calls } from '#protocols/shared/locks/node/lead
 import { numberSetting } from '#protocols/shared/locks/node/settings.ts';
 import { lacks } from './corrections.ts';
 import { usesDialKeepAlive } from './settings.ts';
-import type { MutexTurn, Request } from './state.ts';
+import type { Message, MutexTurn, Request } from './state.ts';
 
 type Library = ClientLibrary<Calls<Request>, { readonly type: string }, MutexTurn>;
+type Pong = Extract<Message, { readonly type: 'Pong' }>;
 
 /** The server that has the client's watch, if the client has left it. */
 const pinnedServer = ({ library }: MutexTurn): NodeId | undefined => library.calls['lock']?.pinnedTo;
@@ -49,7 +50,8 @@ export function withWatchStream(library: Library): Library {
       if (message.type !== 'Pong') return library.message(turn, from, message);
       if (from !== pinnedServer(turn)) return;
       turn.cancelTimer('pong');
-      turn.setTimer('ping', numberSetting(turn.env, 'retryAfter'));
+      if ((message as Pong).hasWatch) turn.setTimer('ping', numberSetting(turn.env, 'retryAfter'));
+      else moveWatch(turn, from);
     },
     timer(turn, kind, about) {
       if (kind !== 'ping' && kind !== 'pong') return library.timer(turn, kind, about);
