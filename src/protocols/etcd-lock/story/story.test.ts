@@ -66,3 +66,13 @@ test.each([
   expect(conclusion).toContain(cause);
   expect(conclusion).not.toContain('stuck at');
 });
+
+test.each([
+  ['2900ms cut c2>n3; 3100ms heal', false],
+  ['705ms cut c2>n3; 3100ms heal', true],
+])('a cut towards the server blocks a watch only if the server lacks it (%s)', async (faults, isStuck) => {
+  const plan = `500ms request c1 lock x; 600ms request c2>n3 lock x; 3s request c1 unlock x; ${faults}`;
+  const conclusion = await conclusionOf(plan, { ttl: 5_000 }, 7_000);
+  expect(conclusion).toContain('c2 holds x');
+  expect(conclusion.includes('stuck at n3')).toBe(isStuck);
+});

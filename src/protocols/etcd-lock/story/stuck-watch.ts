@@ -1,12 +1,12 @@
 /** Finds out whether a client's wait is due to the server that has its watch. */
 import type { NodeId } from '#model/protocol.ts';
-import { contactsOf } from '#model/reach.ts';
+import { reaches } from '#model/reach.ts';
 import type { Moment } from '#model/world.ts';
 import type { EtcdTypes } from '#protocols/etcd-lock/node/state.ts';
 import { etcdLog } from '#protocols/etcd-lock/node/store.ts';
 import type { etcdStoryStrings } from '#protocols/etcd-lock/strings/en-story.ts';
 import type { Service } from '#protocols/shared/locks/story/service.ts';
-import { clientOf, type LockWorld } from '#protocols/shared/locks/verify/records.ts';
+import { clientOf, serverOf, type LockWorld } from '#protocols/shared/locks/verify/records.ts';
 import { copyAt, newestCopy } from '#protocols/shared/locks/verify/sessions.ts';
 
 type Causes = (typeof etcdStoryStrings)['en']['causes'];
@@ -32,8 +32,16 @@ function tellStuckWatch(causes: Causes, world: LockWorld<EtcdTypes>, client: Nod
   if (store === undefined || store.revision < mine.createRevision) return null;
   if (store.keys.some((key) => key.lock === mine.lock && key.createRevision < mine.createRevision)) return null;
   const server = open.pinnedTo ?? library!.server;
-  if (contactsOf(world, client, [server]).length === 0) return causes.unreachable(client, server, isNow);
+  if (!canDeliverEvent(world, client, server)) return causes.unreachable(client, server, isNow);
   return copyAt(etcdLog, world, server)?.status.leader === null ? causes.leaderless(client, server, isNow) : null;
+}
+
+/** The client needs to reach the server only if its watch is not registered there and has not fired. */
+function canDeliverEvent(world: LockWorld<EtcdTypes>, client: NodeId, server: NodeId): boolean {
+  if (world.nodes[server]?.status !== 'up' || !reaches(world, server, client)) return false;
+  const isRegistered = client in (serverOf(world.nodes[server])?.local.watches ?? {});
+  const hasFired = world.packets.some(({ to, message }) => to === client && message.type === 'WatchEvent');
+  return isRegistered || hasFired || reaches(world, client, server);
 }
 
 /** Returns the server whose cancellation of the client's watch ends its wait in this event, if any. */
