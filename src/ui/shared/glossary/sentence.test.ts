@@ -17,6 +17,7 @@ test.each([
   ['The election timeout starts an election.', 'The <election timeout> starts an <election>.'],
   ['A pre-vote determines the logic.', 'A <pre-vote> determines the logic.'],
   ['The leader’s log', 'The <leader’s> <log>'],
+  ['Try two-phase commit next.', 'Try <two-phase commit> next.'],
   ['', ''],
 ])('whole words are marked once each, preferring the longest match: %s', (text, expected) => {
   expect(marked(raft, text)).toBe(expected);

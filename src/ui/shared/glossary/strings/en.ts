@@ -38,6 +38,10 @@ const lab: readonly GlossaryEntry[] = [
     text: 'A request and its response. Consecutive round trips add up to the time that a client waits.',
   },
   {
+    forms: ['two-phase commit'],
+    text: 'A protocol for a transaction on several servers. A coordinator collects their votes, and commits only if all of them vote yes.',
+  },
+  {
     forms: ['compare-and-set'],
     text: 'An atomic command that changes a value only if it still equals the value that the client expects: cas x old new.',
   },

@@ -33,6 +33,10 @@ export const table = translate<typeof glossaryStrings>('glossary', {
     { forms: ['最终一致性', '最终一致'], text: '写入和故障停止后，所有副本都会收敛。在此之前，可能读到旧值。' },
     { forms: ['往返'], text: '一次请求加上它的响应。依次进行的各次往返耗时相加，就是客户端等待的时间。' },
     {
+      forms: ['两阶段提交'],
+      text: '让一个事务跨多台服务器执行的协议。协调者收集各服务器的投票，只有全部赞成才提交。',
+    },
+    {
       forms: ['CAS', 'compare-and-set'],
       text: '比较并设置。这是一条原子命令，只有当前值仍等于客户端预期的值时才会修改：cas x old new。',
     },
