@@ -94,11 +94,24 @@ export function grantNamed({ grants }: Ledger, id: string): GrantRecord | undefi
 
 export const isGranted = (ledger: Ledger, id: string): boolean => grantNamed(ledger, id)?.end === null;
 
+/**
+ * A server claims an entry's changes after it has saved the snapshot that covers them. If it crashes in between, it never
+ * applies that entry again. So the claims of log entries that were cut off count too, up to the next disk write.
+ */
+function lockClaimsOf(moment: LockMoment): readonly LockClaims['locks'][] {
+  const { effects, cutOff } = moment;
+  const made = claims<LockClaims['locks']>(moment, 'locks');
+  if (cutOff === undefined || !effects.some((one) => one.type === 'note' && one.note === 'snapshot-taken')) return made;
+  const end = cutOff.findIndex(({ type }) => type === 'persist' || type === 'write');
+  const missed = claims<LockClaims['locks']>({ effects: end < 0 ? cutOff : cutOff.slice(0, end) }, 'locks');
+  return [...made, ...missed.filter(({ index }) => index !== null)];
+}
+
 /** Returns the same ledger if the moment has no claims. */
 export function withClaims(before: Ledger, moment: LockMoment): Ledger {
   const { node, world } = moment;
   let ledger = before;
-  for (const { index, changes } of claims<LockClaims['locks']>(moment, 'locks')) {
+  for (const { index, changes } of lockClaimsOf(moment)) {
     // Every server applies each entry, and again after a restart. Only the first time counts.
     if (index !== null && index <= ledger.index) continue;
     ledger = withChanges(index === null ? ledger : changedLedger(ledger, { index }), changes, world.now);
