@@ -9,8 +9,9 @@ import paxos from '#protocols/paxos/index.ts';
 import primaryBackup from '#protocols/primary-backup/index.ts';
 import raft from '#protocols/raft/index.ts';
 import recovery from '#protocols/recovery/index.ts';
+import rowLock from '#protocols/row-lock/index.ts';
 import twoPhase from '#protocols/two-phase/index.ts';
-import { auditPlan, withAuditPlan } from '#testing/audits.ts';
+import { auditPlan, withAuditPlan, withStep } from '#testing/audits.ts';
 import { planResults } from '#testing/correction-pair.ts';
 
 const network = { latency: '10ms' };
@@ -205,4 +206,23 @@ test('the audit does not expect a write on two of five servers to survive an ele
   const parts = { servers: 5, network, settings };
   expect(planResults(primaryBackup, `${plan}; 4s request c1 get x`, parts).results).toEqual([null, null]);
   expect(await auditPlan(primaryBackup, plan, parts)).toMatchObject({ failure: null, obstacle: null });
+});
+
+describe('a slow message that outlasts its fault and blocks the later ones', () => {
+  const plan =
+    '0s request c1 lock x; 100ms slow n1>c2 4s; 110ms request c2 lock x; 200ms slow n1>c2 off; 200ms crash c1';
+  const parts = { clients: 2, network: { ...network, reorder: false }, settings: { giveUpAfter: 15_000 } };
+
+  test('does not count against the handover of a lock', () => {
+    const { results, violated } = planResults(rowLock, `${plan}; 8s request c2 unlock x`, parts);
+    expect([results[1], violated]).toEqual([2, []]);
+  });
+
+  test('does not excuse a lock that is never handed over', () => {
+    const neverTakesOver = withStep(rowLock, (state, input, step) =>
+      input.type === 'timer' && input.timer === 'unchanged' ? [state, []] : step(state, input),
+    );
+    const { violated } = planResults(neverTakesOver, `${plan}; 8s request c2 unlock x`, parts);
+    expect(violated).toEqual(['HandedOn']);
+  });
 });

@@ -3,7 +3,7 @@ import type { Millis, NodeId } from '#model/protocol.ts';
 import type { Link } from '#model/world.ts';
 import { lockServers } from '#protocols/shared/locks/node/cluster.ts';
 import { begunGrants } from './breaches.ts';
-import { MOST_DRIFT, ofNetwork } from './disturbances.ts';
+import { MOST_DRIFT, MOST_LATENCY, ofNetwork } from './disturbances.ts';
 import type { LockObserved, ServiceChecker, Since } from './observed.ts';
 import { clientOf, wantedBy, type Cluster, type LockWorld } from './records.ts';
 
@@ -54,12 +54,15 @@ function isSound({ cut, held, latency, loss }: Link): boolean {
   return !cut && !held && ofNetwork({ latency: latency ?? [0, 0], loss: loss ?? 0 }).length === 0;
 }
 
-/** Returns whether everything is healthy, except that clients may be paused or down. */
+/**
+ * Returns whether everything is healthy, except that clients may be paused or down. A slow message outlasts the fault that
+ * delayed it, and can block the later ones on its link. On a healthy link, only a duplicate takes twice the latency.
+ */
 export function isCalm(world: LockWorld, cluster: Cluster): boolean {
   return (
     lockServers(cluster).every((server) => isRunning(world, server)) &&
     Object.values(world.links).every(isSound) &&
     ofNetwork(world.network).length === 0 &&
-    !world.packets.some(({ held }) => held)
+    !world.packets.some(({ held, due }) => held || due - world.now > 2 * MOST_LATENCY)
   );
 }
