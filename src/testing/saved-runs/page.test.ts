@@ -4,6 +4,10 @@ import type { Lab } from '#app/lab.ts';
 import * as address from '#app/site/address/address.ts';
 import { connectPage } from '#app/site/address/embedding.ts';
 import { syncAddress } from '#app/site/address/sync-address.ts';
+import { decodePair } from '#app/tool-pages/experiments/pair-link.ts';
+import { decodeSearch } from '#app/tool-pages/explore/search-link.ts';
+import { decodeView } from '#app/tool-pages/load/load-link.ts';
+import { lockSuite } from '#app/tool-pages/lock-services/suite.ts';
 import { decodePipelineQuery } from '#app/tool-pages/pipeline/pipeline-address.ts';
 import { followPlacement } from '#app/tool-pages/placement/placement-address.ts';
 import { placement } from '#app/tool-pages/placement/placement-store.ts';
@@ -91,4 +95,16 @@ test.each(blocksOfKind(BLOCKS, 'placement'))('the placement tool opens with %s',
 
 test.each(blocksOfKind(BLOCKS, 'pipeline'))('the storage pipeline opens with %s', (query, fields) => {
   expect(fieldMismatches([decodePipelineQuery(query)], fields)).toEqual([]);
+});
+
+test.each(blocksOfKind(BLOCKS, 'search'))('Find violations opens with %s', async (query, fields) => {
+  expect(fieldMismatches([await decodeSearch(SOURCES, query)], fields)).toEqual([]);
+});
+
+test.each(blocksOfKind(BLOCKS, 'load view'))('a load test opens with %s', (query, fields) => {
+  expect(fieldMismatches([decodeView(query)], fields)).toEqual([]);
+});
+
+test.each(blocksOfKind(BLOCKS, 'pair of locks'))('the comparison of locks opens with %s', (query, fields) => {
+  expect(fieldMismatches([decodePair(lockSuite, query)], fields)).toEqual([]);
 });
