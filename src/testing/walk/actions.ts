@@ -8,8 +8,10 @@ import { serverActions } from '#app/play/faults/server-actions.ts';
 import { hasLeftStory } from '#app/play/requests/detour.ts';
 import { resizeRun } from '#app/play/scenarios/resize-run.ts';
 import { startExperiment } from '#app/play/stepping/experiments.ts';
+import { foldingOf } from '#app/play/stepping/folding.ts';
 import { loseLastMessages } from '#app/play/stepping/lose-messages.ts';
 import { isWorthKeeping } from '#app/play/stepping/mode.ts';
+import { foldedRoundAt } from '#app/play/stepping/presses.ts';
 import { offersTraffic, toggleTraffic } from '#app/play/stepping/traffic-toggle.ts';
 import { openSubject } from '#app/site/address/open-subject.ts';
 import { startAgain } from '#app/site/address/start-again.ts';
@@ -72,6 +74,9 @@ export const ACTIONS = {
   async backNext(walker, before) {
     const { controller } = walker;
     if (!controller.canGoBack || before.round?.to !== before.cursor) return;
+    // The strip can show a round that both buttons pass over.
+    const folding = foldingOf(controller, await readingOf(walker.state.branch, 'en'));
+    if (foldedRoundAt(folding, before.cursor) !== null) return;
     await controller.back();
     await readView(walker.lab);
     if (controller.guide?.waits === true) return; // Back has reopened a task.

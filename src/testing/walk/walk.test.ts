@@ -28,6 +28,8 @@ test.each([
   ['a link from a task has the same rounds, although the rest of the plan is cancelled', 'ring/stale-read end link'],
   ['Back undoes a new client and its request together after a task', 'paxos/one-proposer end task request:38 backNext'],
   ['Back and Next round return to a detour from the last stop', 'two-phase/no-vote end back request:56 backNext'],
+  ['Next round returns to both a new client and its request', 'introduction next next request:18 backNext'],
+  ['Next round need not return to a folded round', 'zab/propose-to-synced end crash:38 strip backNext'],
 ])('%s', async (_, text) => {
   expect(await takeWalk(parseWalk(text))).toBeNull();
 });

@@ -115,7 +115,7 @@ export abstract class GuideBase {
   }
 
   /** True if the user has gone back to the stop at which their detour began. */
-  protected get isBeforeDetour(): boolean {
+  get isBeforeDetour(): boolean {
     return this.detour !== undefined && this.branch.moments[this.cursor + 1] === this.detour;
   }
 

@@ -54,14 +54,14 @@ function foldExercise({ stop, exercise }: ExercisePlayer): Pick<Folding, 'stops'
   return { stops: [{ to: seq, at: now }], isFolded: ({ to }) => to >= exercise.start.moments.length && to < seq };
 }
 
-/** The captions that have been shown on this branch, and the next one. */
-function stopsOf({ marks, openedAt, target }: GuidePlayer, branch: Branch): Folding['stops'] {
+/** The captions that have been shown on this branch, and the next one unless the user's detour comes first. */
+function stopsOf({ marks, openedAt, target, isBeforeDetour }: GuidePlayer, branch: Branch): Folding['stops'] {
   const shown = marks
     .on(branch)
     .map(({ moment, shown: { step } }) => (step === 0 && branch.moments[openedAt]) || moment);
   return [
     ...shown.map(({ world }) => ({ to: world.seq, at: world.now })),
-    ...(target === null ? [] : [{ to: target.seq, at: target.at }]),
+    ...(target === null || isBeforeDetour ? [] : [{ to: target.seq, at: target.at }]),
   ].sort((a, b) => a.to - b.to);
 }
 
