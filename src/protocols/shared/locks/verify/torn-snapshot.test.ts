@@ -6,6 +6,8 @@ import { describe, expect, test } from 'vitest';
 import { assemble } from '#app/share/scenario.ts';
 import { play } from '#kernel/replay.ts';
 import { clockScheduler, clockSchedulerUntil, scriptScheduler } from '#kernel/schedule.ts';
+import type { Choice } from '#model/choice.ts';
+import type { Scripted } from '#model/trace.ts';
 import chubby from '#protocols/chubby/index.ts';
 import consulLock from '#protocols/consul-lock/index.ts';
 import etcdLock from '#protocols/etcd-lock/index.ts';
@@ -31,8 +33,8 @@ describe.each([etcdLock, consulLock, chubby, zookeeperLock])('$protocol.name', (
     expect(steps).not.toEqual([]);
     const alarms = steps.flatMap(({ choice, effects, world: { seq, now } }) =>
       effects.flatMap((_, cut) => {
-        const script = [
-          [seq - 1, now, { ...choice, cut }],
+        const script: Scripted[] = [
+          [seq - 1, now, { ...choice, cut } as Choice],
           [seq, now, { type: 'restart', node: 'n1' }],
         ];
         const { violated, world } = runAndCheck(
@@ -41,7 +43,7 @@ describe.each([etcdLock, consulLock, chubby, zookeeperLock])('$protocol.name', (
           8_000,
           scriptScheduler(script, clockScheduler(scenario)),
         );
-        if (violated.length === 0) expect(world.nodes['n1'].boots).toBe(2);
+        if (violated.length === 0) expect(world.nodes['n1']!.boots).toBe(2);
         return violated.map(({ property }) => `${property} after event ${seq}, cut ${cut}`);
       }),
     );
