@@ -6,6 +6,16 @@ import type { ServerState } from '#protocols/recovery/node/state.ts';
 import { keyValueAudit } from '#protocols/shared/client/verify/audit.ts';
 import { countRequests, request, runningServers } from '#protocols/shared/kit/verify/audit.ts';
 
+const endOf = ({ db }: ServerState): number => (db.received.at(-1) ?? db.last).lsn;
+
+/** Whether the primary has discarded its records for the replica, which had missed more than it could keep. */
+function hasMissedTooMuch(replica: ServerState, primary: ServerState): boolean {
+  // A late message may have narrowed the gap since the primary stopped streaming.
+  if (!primary.streams) return endOf(primary) > MAX_UNREPLICATED;
+  // After a restart, the primary streams again until its next write reveals the gap.
+  return primary.db.unreplicated.length === 0 && endOf(primary) - endOf(replica) > MAX_UNREPLICATED;
+}
+
 export function recoveryAudit(run: AuditedRun): AuditPlan {
   const states = runningServers<ServerState>(run);
   const timelineOf = ({ db }: ServerState) => db.history.at(-1)?.timeline ?? 0;
@@ -19,8 +29,7 @@ export function recoveryAudit(run: AuditedRun): AuditPlan {
   const safeAfter = Math.max(run.began, ...mistakes.map(({ invoked, returned }) => (returned ?? invoked).seq));
   const primaries = [primary?.env.self ?? run.env.servers[0]!];
   const isHopeless = states.length === run.env.servers.length && !primary && !standby && !isRecovering;
-  const endOf = ({ db }: ServerState): number => (db.received.at(-1) ?? db.last).lsn;
-  const isLeftBehind = primary?.streams === false && standby && endOf(primary) - endOf(standby) > MAX_UNREPLICATED;
+  const isLeftBehind = primary && standby && hasMissedTooMuch(standby, primary);
   return {
     ...keyValueAudit(run, ({ invoked }) => isIntact || invoked.seq > safeAfter),
     // Failed restores have erased every database.
