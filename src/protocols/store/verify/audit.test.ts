@@ -1,5 +1,6 @@
 /** @module-tag slow */
 import { expect, test } from 'vitest';
+import { valuesOf } from '#base/persistent-map.ts';
 import { AUDIT } from '#checks/audit-requests.ts';
 import { replayRun } from '#library/run.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
@@ -49,12 +50,33 @@ test.each([
   expect(replayRun({ plugin, shared }).properties[AUDIT]).toBe('violated');
 });
 
+const idleMonitor = withStep<State, Message>(store, (state, input, step) =>
+  state.env.self === 'monitor' && input.type === 'timer' ? [state, []] : step(state, input),
+);
+
 test('the audit fails if no copy takes over from a crashed leader', async () => {
-  const idle = withStep<State, Message>(store, (state, input, step) =>
-    state.env.self === 'monitor' && input.type === 'timer' ? [state, []] : step(state, input),
-  );
-  const failureWith = async (seed: number) => (await auditPlan(idle, WRITE, { settings: SMALL, seed })).failure;
+  const failureWith = async (seed: number) => (await auditPlan(idleMonitor, WRITE, { settings: SMALL, seed })).failure;
   expect([await failureWith(2), await failureWith(3)]).toMatchObject([null, { check: 'succeeds' }]);
+});
+
+const CACHED = { ...SMALL, replication: 'primary-async', routers: 6, algorithm: 'random', cache: true, cacheTtl: 500 };
+const WRITES = Array.from({ length: 8 }, (_, index) => `300ms request c1 post /${'abcdefgh'[index]}`).join('; ');
+
+test('the audit restarts the cache if clients give up before a router does', async () => {
+  const parts = { settings: { ...CACHED, clientTimeout: 200, routerTimeout: 300 }, seed: 3 };
+  expect(await auditPlan(store, WRITES, parts)).toMatchObject(PASSED);
+  expect((await auditPlan(idleMonitor, WRITES, parts)).failure).toMatchObject({ check: 'succeeds' });
+});
+
+test('with patient clients, the audit fails if reads need the cache', async () => {
+  const needsCache = withStep<State, Message>(store, (state, input, step) =>
+    state.role === 'router' && input.type === 'timer' && valuesOf(state.jobs).some(({ to }) => to === 'cache')
+      ? [state, []]
+      : step(state, input),
+  );
+  const parts = { settings: CACHED, seed: 3 };
+  expect(await auditPlan(store, WRITES, parts)).toMatchObject(PASSED);
+  expect((await auditPlan(needsCache, WRITES, parts)).failure).toMatchObject({ check: 'succeeds' });
 });
 
 test.each([

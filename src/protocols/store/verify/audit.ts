@@ -2,7 +2,7 @@
 import { entriesOf, lookUp } from '#base/persistent-map.ts';
 import type { AuditedRun, AuditPlan } from '#model/audit.ts';
 import type { Choice } from '#model/choice.ts';
-import type { NodeId } from '#model/protocol.ts';
+import type { Millis, NodeId } from '#model/protocol.ts';
 import { leavesMajority } from '#protocols/shared/client/verify/audit.ts';
 import { clockCorrections, countRequests, loadResets, request } from '#protocols/shared/kit/verify/audit.ts';
 import { possibleEndings } from '#protocols/shared/kit/verify/final-values.ts';
@@ -44,7 +44,10 @@ export function storeAudit(run: AuditedRun): AuditPlan {
     failover: {
       // The cache would answer in place of the new leaders.
       leaders: () => [...currentLeaders(run).map((leader) => leader.env.self), ...(config.cache ? [CACHE] : [])],
-      survives: (down) => config.replication === 'primary-async' || leavesMajorities(down),
+      // A router tries a silent cache again every few seconds, and that read waits for the router's timeout.
+      survives: (down) =>
+        !(down.includes(CACHE) && hasTightTimeouts(run, config.routerTimeout)) &&
+        (config.replication === 'primary-async' || leavesMajorities(down)),
     },
     keys: [...new Set(['k1', ...operations.map(({ command }) => (command as Operation).key)])],
     read: (key) => `get /${key}`,
@@ -103,8 +106,8 @@ function repeatedUploads(run: AuditedRun): readonly Choice[] {
   return files.filter(([, file]) => !isIntact(file)).map(([key]) => request(env.clients[0]!, `post /${key}`));
 }
 
-/** Whether the balancer or the client may give up on a write before an idle store has finished it. */
-function hasTightTimeouts({ env }: AuditedRun): boolean {
+/** Whether the balancer or the client may give up on a write before an idle store has finished it, after `delay`. */
+function hasTightTimeouts({ env }: AuditedRun, delay: Millis = 0): boolean {
   const config = storeConfig(env);
   const { diskLatency, linger, deduplication, workload, locks } = config;
   const call =
@@ -112,9 +115,8 @@ function hasTightTimeouts({ env }: AuditedRun): boolean {
     linger +
     6 * Math.max(LATENCY_MS, delayBetweenZones(config));
   const calls = 1 + (deduplication ? 2 : 0) + (workload === 'ycsb-f' ? 1 : 0) + (locks === 'none' ? 0 : 2);
-  return (
-    calls * call > Math.min(proxyConfigOf(env).pool.responseTimeoutMs || Infinity, Number(env.config['clientTimeout']))
-  );
+  const timeout = Math.min(proxyConfigOf(env).pool.responseTimeoutMs || Infinity, Number(env.config['clientTimeout']));
+  return delay + calls * call > timeout;
 }
 
 /** Whether the chunks of one file, which are sent together, can overflow an idle shard's queue. */
