@@ -7,7 +7,7 @@ import type { ProtocolPlugin } from '#model/plugin.ts';
 import store from '#protocols/store/index.ts';
 import type { State } from '#protocols/store/node/state.ts';
 import type { Item, Message } from '#protocols/store/node/wire.ts';
-import { auditPlan, withStep } from '#testing/audits.ts';
+import { auditPlan, withAuditPlan, withStep } from '#testing/audits.ts';
 import { planResults } from '#testing/correction-pair.ts';
 
 const SMALL = { shards: 1, routers: 1, replication: 'primary-sync' };
@@ -110,4 +110,15 @@ test('the audit corrects a clock that makes a server of the store drop every req
   const { trace, failure, obstacle } = await auditPlan(store, '100ms clock s1a jump 60s', { settings });
   expect([failure, obstacle]).toEqual([null, null]);
   expect(trace.script.map(([, , choice]) => choice)).toContainEqual({ type: 'clock', node: 's1a', jump: -60_000 });
+});
+
+test('the audit stops the load again after it has restarted a busy client', async () => {
+  // These repairs keep c1 busy with slow writes, which the audit takes for a backlog.
+  const busy = withAuditPlan(store, { repairs: [{ type: 'request', node: 'c1', command: 'post /x' }] });
+  const settings = { ...SMALL, diskLatency: 500, clientTimeout: 5_000, rate: 1 };
+  const { trace } = await auditPlan(busy, WRITE, { settings, seed: 2 });
+  const ofClient = trace.script.flatMap(([, , choice]) =>
+    choice.node === 'c1' ? [choice.command ?? choice.type] : [],
+  );
+  expect(ofClient.slice(ofClient.indexOf('crash')).slice(0, 3)).toEqual(['crash', 'restart', 'load off']);
 });
