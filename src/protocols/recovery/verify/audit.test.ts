@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import plugin from '#protocols/recovery/index.ts';
+import type { Message, State } from '#protocols/recovery/node/state.ts';
 import { auditPlan, withStep } from '#testing/audits.ts';
 
 const PASSED = { failure: null, obstacle: null };
@@ -13,7 +14,7 @@ test('the audit allows for a queued delete-all that follows a queued write', { t
 describe('a replica that has missed many records', { tags: 'slow' }, () => {
   const parts = { network: { latency: '10ms', reorder: true }, servers: 3 };
   /** The client writes 20 times per second while the replica is down, and then once more. */
-  const outage = (seconds) =>
+  const outage = (seconds: number) =>
     `0s crash n2; 0s request c1>n1 workload 50ms; ${seconds}s request c1 workload off; ` +
     `${seconds}.1s request c1>n1 put x 1; ${seconds}.5s restart n2`;
 
@@ -28,8 +29,8 @@ describe('a replica that has missed many records', { tags: 'slow' }, () => {
   });
 
   test('must catch up if the primary should still have its records', async () => {
-    const keepsTooFew = withStep(plugin, (state, input, step) => {
-      if (state.role !== 'primary') return step(state, input);
+    const keepsTooFew = withStep<State, Message>(plugin, (state, input, step) => {
+      if (state.kind !== 'server' || state.role !== 'primary') return step(state, input);
       return step({ ...state, db: { ...state.db, unreplicated: state.db.unreplicated.slice(-100) } }, input);
     });
     expect(await auditPlan(plugin, outage(12), parts)).toMatchObject(PASSED);

@@ -1,6 +1,6 @@
 /** @module-tag slow */
 import { expect, test } from 'vitest';
-import { valuesOf } from '#base/persistent-map.ts';
+import { valuesOf } from '#base/sorted-map.ts';
 import { AUDIT } from '#checks/audit-requests.ts';
 import { replayRun } from '#library/run.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
@@ -70,7 +70,7 @@ test('the audit restarts the cache if clients give up before a router does', asy
 
 test('with patient clients, the audit fails if reads need the cache', async () => {
   const needsCache = withStep<State, Message>(store, (state, input, step) =>
-    state.role === 'router' && input.type === 'timer' && valuesOf(state.jobs).some(({ to }) => to === 'cache')
+    'jobs' in state && input.type === 'timer' && valuesOf(state.jobs).some(({ to }) => to === 'cache')
       ? [state, []]
       : step(state, input),
   );
@@ -118,7 +118,7 @@ test('the audit stops the load again after it has restarted a busy client', asyn
   const settings = { ...SMALL, diskLatency: 500, clientTimeout: 5_000, rate: 1 };
   const { trace } = await auditPlan(busy, WRITE, { settings, seed: 2 });
   const ofClient = trace.script.flatMap(([, , choice]) =>
-    choice.node === 'c1' ? [choice.command ?? choice.type] : [],
+    'node' in choice && choice.node === 'c1' ? ['command' in choice ? choice.command : choice.type] : [],
   );
   expect(ofClient.slice(ofClient.indexOf('crash')).slice(0, 3)).toEqual(['crash', 'restart', 'load off']);
 });
