@@ -28,3 +28,15 @@ test('a refused write scrolls into view, and then the picture stays where the us
   await lab.settles();
   await expect(frame).toHaveJSProperty('scrollTop', 0);
 });
+
+for (const [scenario, row] of [
+  ['lease-moves-back', 'holds'],
+  ['write-does-not-wait', 'c2 caches x'],
+] as const)
+  test(`a violation in chubby/${scenario} scrolls to the client that it names`, async ({ lab, page }) => {
+    await lab.prefer({ guides: false });
+    await lab.open(`#/chubby/${scenario}`);
+    await lab.settles();
+    await goOnUntil(lab, page.getByText(/The property .* is violated/));
+    await expect(lab.picture.getByText(row, { exact: true })).toBeInViewport({ ratio: 0.9 });
+  });

@@ -20,6 +20,8 @@ export interface LockLane {
   }[];
   /** The periods in which the node is paused or down, drawn behind all its rows. */
   readonly outages: readonly LockBar[];
+  /** The properties that have failed for this lane's client. */
+  readonly failed?: readonly string[];
 }
 
 interface LockItem {

@@ -65,10 +65,11 @@ export function lanesOf(scene: Scene, since: Millis): readonly LockLane[] {
     const lines = scene.service.keepAlives?.(scene.observed, client);
     // An outage is drawn below a row.
     const shown = isUser || (!lines?.length && outages(client).length > 0) ? rows : [];
-    if (lines === undefined || shown.length + lines.length === 0) return lane(client, shown);
+    const failed = failedProperties(scene, client, 'lock');
+    if (lines === undefined || shown.length + lines.length === 0) return { ...lane(client, shown), failed };
     // KeepAlives belong to the session, so they are drawn once, however many locks it holds.
     const between = { label: scene.strings.rows.keepAlives, bars: [], marks: [], lines: recent(lines) };
-    return lane(client, shown.toSpliced(1, 0, between));
+    return { ...lane(client, shown.toSpliced(1, 0, between)), failed };
   });
 
   const accesses = ledger.accesses.filter(({ at }) => at >= since);
@@ -80,21 +81,41 @@ export function lanesOf(scene: Scene, since: Millis): readonly LockLane[] {
     })),
   );
 
-  const own = (scene.service.rows?.(scene.moment, scene.observed) ?? []).map(({ node, label, bars, renewals = [] }) => {
-    const drawn = recent(bars).map(({ kind, client, ...bar }): LockBar => {
-      const shown = kind === 'lease' ? 'granted' : kind === 'unknown' ? 'doubt' : kind;
-      return { ...bar, kind: shown, client: colourOf(scene, client) };
-    });
+  const own = serviceLanes(scene, since, outages);
+  const keeper = lane(keeperOf(scene), ledger.accesses.length === 0 ? [] : resource);
+  return [...clients, keeper, ...own, ...faultLanes(scene, own, outages)].filter(({ rows }) => rows.length > 0);
+}
+
+/** One lane for each row that the service adds. */
+function serviceLanes(
+  scene: Scene,
+  since: Millis,
+  outages: (node: NodeId | null) => readonly LockBar[],
+): readonly LockLane[] {
+  return (scene.service.rows?.(scene.moment, scene.observed) ?? []).map(({ node, label, bars, renewals = [] }) => {
+    const drawn = bars
+      .filter((bar) => endOf(bar) >= since)
+      .map(({ kind, client, ...bar }): LockBar => {
+        const shown = kind === 'lease' ? 'granted' : kind === 'unknown' ? 'doubt' : kind;
+        return { ...bar, kind: shown, client: colourOf(scene, client) };
+      });
     // The row's label may name the node, and a client's pauses are shown in the client's own lane.
-    const isClient = node !== null && cluster.clients.includes(node);
+    const isClient = node !== null && scene.observed.cluster.clients.includes(node);
     const marks = renewals
       .filter(({ at }) => at >= since)
       .map((one): LockMark => ({ ...one, kind: 'renewed', client: colourOf(scene, node), label: '' }));
     const rows = [{ label, bars: drawn, marks }];
-    return { node: node !== null && label.includes(node) ? null : node, rows, outages: isClient ? [] : outages(node) };
+    const name = node !== null && label.includes(node) ? null : node;
+    const failed = failedProperties(scene, bars.at(-1)?.client ?? null, 'file');
+    return { node: name, rows, outages: isClient ? [] : outages(node), failed };
   });
-  const keeper = lane(keeperOf(scene), ledger.accesses.length === 0 ? [] : resource);
-  return [...clients, keeper, ...own, ...faultLanes(scene, own, outages)].filter(({ rows }) => rows.length > 0);
+}
+
+/** Returns the properties whose failures name this client, and either a lock or a file. */
+function failedProperties({ failures }: Scene, client: NodeId | null, about: 'lock' | 'file'): readonly string[] {
+  return failures
+    .filter(({ params }) => params['client'] === client && about in params)
+    .map(({ property }) => property);
 }
 
 /** One lane for each wrong clock, and for each lock server that has had an outage and is not among the `drawn` lanes. */

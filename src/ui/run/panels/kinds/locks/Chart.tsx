@@ -24,7 +24,7 @@ type Frame = Shown & { readonly width: number };
 
 /** Renewals and KeepAlives are routine, so they do not count as changes. */
 function describeLanes({ lanes, conflicts }: LockPanel): readonly RowContent[] {
-  return lanes.map(({ node, rows, outages }) => {
+  return lanes.map(({ node, rows, outages, failed = [] }) => {
     const bars = [...rows.flatMap((row) => row.bars), ...outages].filter(({ kind }) => kind !== 'margin');
     const marks = rows.flatMap((row) => row.marks).filter(({ kind }) => kind !== 'renewed');
     const items = [...bars.map(({ kind, from, to }) => ({ kind, from, isOpen: to === null })), ...marks];
@@ -33,6 +33,7 @@ function describeLanes({ lanes, conflicts }: LockPanel): readonly RowContent[] {
     const damage = [
       ...items.filter(({ kind }) => kind === 'stale' || kind === 'refused' || kind === 'harmful'),
       ...conflicts.filter(isInvolved).map(({ from }) => from),
+      ...failed,
     ];
     const isBusy =
       marks.length > 0 || bars.some(({ kind, to }) => to === null && (kind === 'granted' || kind === 'waiting'));
