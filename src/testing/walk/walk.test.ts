@@ -30,6 +30,7 @@ test.each([
   ['Back and Next round return to a detour from the last stop', 'two-phase/no-vote end back request:56 backNext'],
   ['Next round returns to both a new client and its request', 'introduction next next request:18 backNext'],
   ['Next round need not return to a folded round', 'zab/propose-to-synced end crash:38 strip backNext'],
+  ['Next round moves on right after an action during Play', 'paxos/stale-promise play:7 crash:47 next'],
 ])('%s', async (_, text) => {
   expect(await takeWalk(parseWalk(text))).toBeNull();
 });

@@ -29,8 +29,8 @@ export function nextRound(modes: Modes, { isAnimated }: Options): Promise<void> 
     const unfinished = modes.roundTarget;
     lab.pause();
     // Once the round's last event is past, a leap to it would turn the clock back.
-    if (unfinished === run.store.getState().cursor) await comeToRest(lab);
-    else if (unfinished !== null) await leap(lab, 1, stopAt(unfinished));
+    if (unfinished !== null)
+      await (unfinished <= run.store.getState().cursor ? comeToRest(lab) : leap(lab, 1, stopAt(unfinished)));
     modes.setRoundTarget(null);
     const player = modes.guide;
     await player?.ready();
