@@ -23,6 +23,7 @@ const FACTS: { readonly [run: string]: string } = {
   'two-phase/late-decision': 'a late decision does not replace the reply to a newer operation',
   'two-phase/reader-aborts-duplicate-work': 'a read-only voter may abort a duplicate of its work',
   'two-phase/reader-votes-no-on-duplicate': 'a read-only voter may vote no on a duplicate PREPARE',
+  'zookeeper-lock/crash-during-commit': 'a leader that crashes while it commits has committed in its own epoch',
   'zookeeper-lock/reset-behind-partition': 'an event that is lost with its connection is not a lost wake-up',
 };
 

@@ -176,7 +176,8 @@ const CLAIMS: { readonly [C in keyof ClaimParams]?: Observe<ClaimParams[C]> } = 
     const { zxid, value, client, session, seq } = claim;
     const { last, most } = observed.places[node] ?? { last: 0, most: 0 };
     const expected = committedAfter(observed, last);
-    const epoch = memoryOf(world.nodes[node])?.currentEpoch ?? 0;
+    // A server that crashed during this step has lost its memory. It was delivering in the epoch that it had accepted.
+    const epoch = memoryOf(world.nodes[node])?.currentEpoch ?? memoryOf(was.nodes[node])?.acceptedEpoch ?? 0;
     if ((lastCommitted(observed)?.zxid ?? 0) < zxid)
       observed.committed = append(observed.committed, { zxid, value, epoch, by: node });
     observed.places = { ...observed.places, [node]: { last: zxid, most: Math.max(most, zxid) } };
