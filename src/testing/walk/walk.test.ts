@@ -31,6 +31,8 @@ test.each([
   ['Next round returns to both a new client and its request', 'introduction next next request:18 backNext'],
   ['Next round need not return to a folded round', 'zab/propose-to-synced end crash:38 strip backNext'],
   ['Next round moves on right after an action during Play', 'paxos/stale-promise play:7 crash:47 next'],
+  ['Next round returns to a detour from the opening', 'introduction request:41 backNext'],
+  ['a link names a story whose rule a task has switched on', 'two-phase/late-vote-broken end task size:2 size:1 link'],
 ])('%s', async (_, text) => {
   expect(await takeWalk(parseWalk(text))).toBeNull();
 });

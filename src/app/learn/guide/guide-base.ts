@@ -108,9 +108,9 @@ export abstract class GuideBase {
     return this.hasActedBetween(this.caption.moment.world.seq, this.cursor);
   }
 
-  /** Called when the user has strayed from a stop. */
-  protected recordDetour(): void {
-    const { seq } = this.caption.moment.world;
+  /** Called when the user has strayed from a stop. The first caption is shown at `openedAt`. */
+  protected recordDetour(openedAt: number): void {
+    const seq = this.caption.moment.world.seq || openedAt;
     if (this.hasActedBetween(seq, seq + 1)) this.detour = this.branch.moments[seq + 1];
   }
 

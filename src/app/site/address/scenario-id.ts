@@ -8,8 +8,10 @@ import { presetNamed, versionsOf, type ScenarioPreset } from '#model/scenario-pr
 import type { Scenario } from '#model/trace.ts';
 
 /** A variant cannot be recognised by value, so its link names the scenario that it came from. */
-export function storyParameter({ scenarioId, original }: Pick<RunState, 'scenarioId' | 'original'>): string {
-  return scenarioId === null && original.scenarioId !== null ? `&story=${encodeLinkText(original.scenarioId)}` : '';
+export function storyParameter({ plugin, branch, scenarioId, original }: RunState): string {
+  if (original.scenarioId === null) return '';
+  const isVariant = scenarioId === null || scenarioIdOf(plugin, branch.scenario) === null;
+  return isVariant ? `&story=${encodeLinkText(original.scenarioId)}` : '';
 }
 
 export function originalNamed(plugin: ProtocolPlugin, name: string | null): Original | undefined {
