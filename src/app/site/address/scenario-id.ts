@@ -8,7 +8,8 @@ import { presetNamed, versionsOf, type ScenarioPreset } from '#model/scenario-pr
 import type { Scenario } from '#model/trace.ts';
 
 /** A variant cannot be recognised by value, so its link names the scenario that it came from. */
-export function storyParameter({ plugin, branch, scenarioId, original }: RunState): string {
+export function storyParameter(run: Pick<RunState, 'plugin' | 'branch' | 'scenarioId' | 'original'>): string {
+  const { plugin, branch, scenarioId, original } = run;
   if (original.scenarioId === null) return '';
   const isVariant = scenarioId === null || scenarioIdOf(plugin, branch.scenario) === null;
   return isVariant ? `&story=${encodeLinkText(original.scenarioId)}` : '';
