@@ -82,23 +82,45 @@ export function parseFlags<Table extends FlagTable>(args: readonly string[], tab
     allowPositionals: true,
     tokens: true,
   });
-  const warnings = Object.keys(values).flatMap((name) => {
+  const warnings: string[] = [];
+  for (const name of Object.keys(values)) {
     const given = tokens.flatMap((token) =>
       token.kind === 'option' && token.name === name ? (token.value ?? []) : [],
     );
-    return findReplacedValues(`--${name}`, table[name]!, given);
-  });
+    const joined = joinValues(`--${name}`, table[name]!, given);
+    if (joined === null) warnings.push(...findReplacedValues(`--${name}`, table[name]!, given));
+    else values[name] = joined;
+  }
   return { flags: values as FlagValues<Table>, positionals, warnings };
 }
 
-/** The last value of a flag wins, and so does the last value of each setting. Inline plans add up. */
-function findReplacedValues(
+/** The values of a repeated flag add up if it takes a list or a plan. Returns null for other flags. */
+function joinValues(
   flag: string,
   { value = '', repeatable }: FlagTable[string],
   given: readonly string[],
+): string | null {
+  if (repeatable || given.length < 2) return null;
+  const distinct = [...new Set(given)];
+  if (value === PLAN_VALUE) {
+    if (given.every(isInlinePlan)) return given.join('\n');
+    if (given.some(isInlinePlan)) throw new BadInput(cli.wrong.fileAndLines(flag));
+    if (distinct.length > 1) throw new BadInput(cli.wrong.severalFiles(flag));
+  }
+  if (value === 'SCRIPT') return distinct.join('; ');
+  // `--servers` takes either a count or a list.
+  if (value.startsWith('N |') && given.some((text) => /^\d+$/.test(text))) return null;
+  return /,…$|^(?:LIST|KINDS|NAMES)$/.test(value) ? distinct.join(',') : null;
+}
+
+/** The last value of a flag wins, and so does the last value of each setting. */
+function findReplacedValues(
+  flag: string,
+  { value, repeatable }: FlagTable[string],
+  given: readonly string[],
 ): readonly string[] {
   const isSetting = value === SET_FLAG.value;
-  if ((repeatable && !isSetting) || (value === PLAN_VALUE && given.some(isInlinePlan))) return [];
+  if (repeatable && !isSetting) return [];
   const keyOf = (text: string): string =>
     isSetting
       ? text
@@ -108,30 +130,17 @@ function findReplacedValues(
       : '';
   return [...new Set(given.map(keyOf))].flatMap((key) => {
     const all = given.filter((text) => keyOf(text) === key);
-    const distinct = [...new Set(all)];
-    if (distinct.length === 1) return [];
-    const separator = value === 'SCRIPT' ? '; ' : /,…$|^(?:LIST|KINDS|NAMES)$/.test(value) ? ',' : null;
-    // `--servers` takes either a count or a list.
-    const isList = separator !== null && !(value.startsWith('N |') && all.some((text) => /^\d+$/.test(text)));
-    const { repeated, joinValues, joinFiles, giveOnce } = cli.ignored;
-    const advice = isList ? joinValues(flag, distinct.join(separator)) : value === PLAN_VALUE ? joinFiles : giveOnce;
-    return repeated(
-      flag,
-      all.at(-1)!,
-      distinct.filter((text) => text !== all.at(-1)),
-      advice,
-    );
+    const kept = all.at(-1)!;
+    const dropped = [...new Set(all)].filter((text) => text !== kept);
+    return dropped.length === 0 ? [] : cli.ignored.repeated(flag, kept, dropped);
   });
 }
 
-/** Blogs and word processors turn `--` into a dash. Such a word is an ordinary argument, which is easy to overlook. */
-export function dashWarnings(args: readonly string[], table: FlagTable): readonly string[] {
-  const end = args.indexOf('--');
-  return (end < 0 ? args : args.slice(0, end)).flatMap((arg) => {
-    const [, name] = /^[\u2010-\u2015\u2212][-\u2010-\u2015\u2212]?([a-z][\w-]*)(?:=|$)/i.exec(arg) ?? [];
-    const flag = name === undefined ? undefined : (findFlag(`--${name}`, table) ?? findFlag(`-${name}`, table));
-    return flag === undefined ? [] : [cli.wrong.otherDash(arg, `--${flag}`)];
-  });
+/** Blogs and word processors turn `--` into a dash. This restores it if the word names one of the flags. */
+export function withPlainDashes(arg: string, table: FlagTable): string {
+  const [, name, rest = ''] = /^[\u2010-\u2015\u2212][-\u2010-\u2015\u2212]?([a-z][\w-]*)(=.*)?$/is.exec(arg) ?? [];
+  const flag = name === undefined ? undefined : (findFlag(`--${name}`, table) ?? findFlag(`-${name}`, table));
+  return flag === undefined ? arg : `--${flag}${rest}`;
 }
 
 /** Returns the declared name of a flag that was typed with its dashes, in any letter case or by an alias. */
@@ -150,7 +159,7 @@ export function findFlag(typed: string, table: FlagTable): string | undefined {
 function normalize(argv: readonly string[], table: FlagTable): string[] {
   const args: string[] = [];
   for (let at = 0; at < argv.length; at += 1) {
-    const arg = argv[at]!;
+    const arg = withPlainDashes(argv[at]!, table);
     if (arg === '--') return [...args, ...argv.slice(at)];
     if (!/^-./.test(arg)) {
       args.push(arg);
@@ -169,17 +178,9 @@ function normalize(argv: readonly string[], table: FlagTable): string[] {
     const value = inline ?? argv[at];
     if (value === undefined || (inline === undefined && value.startsWith('--')))
       throw new BadInput(cli.wrong.noValue(flag));
-    const earlier = args.findLast((one) => one.startsWith(`${flag}=`))?.slice(flag.length + 1);
-    const isPlan = table[name]!.value === PLAN_VALUE;
-    args.push(`${flag}=${isPlan && earlier !== undefined ? joinPlans(flag, earlier, value) : value}`);
+    args.push(`${flag}=${value}`);
   }
   return args;
-}
-
-/** The lines of a repeated flag add up. Of several files the last one counts, as with any other flag. */
-function joinPlans(flag: string, earlier: string, later: string): string {
-  if (isInlinePlan(earlier) !== isInlinePlan(later)) throw new BadInput(cli.wrong.fileAndLines(flag));
-  return isInlinePlan(later) ? `${earlier}\n${later}` : later;
 }
 
 function refuseFlag(typed: string, names: readonly string[]): never {

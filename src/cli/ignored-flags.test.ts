@@ -12,6 +12,7 @@ import { ignoredBySetup } from './commands/attach/ignored.ts';
 import { setupOf } from './commands/attach/setup.ts';
 import { parseFlags } from './flags.ts';
 import { warnOfIgnoredFlags } from './ignored-flags.ts';
+import { PLAN_VALUE } from './inline-plan.ts';
 import { allCommands } from './lab.ts';
 
 const files = {
@@ -38,13 +39,20 @@ test('a flag that its command never reads gets a warning', async () => {
   expect(warnings).toEqual(['--forgotten has no effect here; leave it out (see: help demo)']);
 });
 
-test('every flag that takes one value warns if a different one replaces it', async () => {
+test('no repeated flag drops a value silently', async () => {
   for (const { flags } of await allCommands())
     for (const [name, { value, repeatable }] of Object.entries(flags)) {
-      if (value === undefined || repeatable) continue;
-      const warningsWith = (second: string) => parseFlags([`--${name}=a`, `--${name}=${second}`], flags).warnings;
-      expect([warningsWith('a'), warningsWith('b')]).toEqual([[], [expect.stringContaining("'b' replaces 'a'; ")]]);
+      if (value === undefined || repeatable || value === PLAN_VALUE) continue;
+      const parseWith = (second: string) => parseFlags([`--${name}=a`, `--${name}=${second}`], flags);
+      expect(parseWith('a')).toMatchObject({ flags: { [name]: 'a' }, warnings: [] });
+      const both = parseWith('b');
+      expect([both.flags[name], ...both.warnings].join(' ')).toMatch(/^a(?:,|; )b$|^b .*'b' replaces 'a'; /);
     }
+});
+
+test('a repeated list takes effect whole', async () => {
+  const { out, err } = await call(`${PLACE} --down a --down b --json`);
+  expect([JSON.parse(out).owners, err]).toEqual([{ a: 'c', b: 'c' }, '']);
 });
 
 test.each([
@@ -52,7 +60,6 @@ test.each([
   ['explore paxos --states 5 --goal Chosen --early --seed 2', /--goal and --early .* add --liveness\n.*--order random/],
   ['explore paxos --liveness --states 5 --terms 1 --depth 3', /--terms and --depth .* leave out --liveness/],
   ['explore ring --states 5 --terms 3', /limit it with --timeouts/],
-  ['run paxos --until 20ms --plan a.plan --plan b.plan', /put their lines in one file/],
   ['run raft --until 0 --set diskLatency=1 --set disklatency=2', /replaces 'diskLatency=1'/],
   ['run raft/figure-8 --until 0 --plan "5s crash n3"', /drops \d+ of its lines.*--save/],
   ['run two-phase/all-or-nothing --plan "165ms crash coordinator"', /to keep them, add "\d+ms request/],
@@ -64,7 +71,6 @@ test.each([
   ['check #/raft/election-and-write --key id', /--key has no effect/],
   ['trace paxos/failover --expression x', /--expression has no effect/],
   ['verify a.ts --tests raft-1 --rules --json', /leave out --rules/],
-  [`${PLACE} --down a --down b`, /write --down a,b/],
   [`${PLACE} --racks a=1,b=2,c=2`, /add --replicas/],
   [`${PLACE} --replicas 2 --apart rack`, /add --racks or --zones/],
   ['place rendezvous --nodes a,b --keys keys.txt --points', /--points has no effect/],
@@ -98,7 +104,6 @@ test('explore 2pc is the reference model, unless a rule or setting is given', as
 });
 
 test.each([
-  ['--nemesis drop --nemesis delay', ['write --nemesis drop,delay']],
   ['-w echo --topology line --key-count 3', ['use -w broadcast', '-w kafka']],
   ['--nemesis drop --nemesis-interval 1s', ['--nemesis partition']],
   ['--topology line --nemesis-interval 1s', []],
@@ -107,4 +112,9 @@ test.each([
   const { flags, command, warnings: repeats } = splitArgs(splitArguments(`--test ${line} program`));
   warnOfIgnoredFlags<Record<string, unknown>>(context, flags, ignoredBySetup(await setupOf(flags, command, context)));
   expect([...repeats, ...warnings]).toEqual(advice.map((text) => expect.stringContaining(text)));
+});
+
+test('attach joins repeated lists, and reads its own flags after a typographic dash', () => {
+  const { flags, command } = splitArgs(splitArguments('--nemesis drop \u2013-nemesis delay node a.js \u2013fast'));
+  expect([flags.nemesis, command]).toEqual(['drop,delay', ['node', 'a.js', '\u2013fast']]);
 });

@@ -51,10 +51,3 @@ test.each([
   expect(JSON.parse((await call('--json', history)).out)).toMatchObject({ nothingToJudge: true });
   expect(judge(history)).toMatchObject({ ok: false, reason: 'nothing-to-judge' });
 });
-
-test('an option with a typographic dash gets a warning', async () => {
-  const { err } = await commandLine('test -w nothing --bin ./node \u2013-nemesis partition', { files: {} });
-  expect(err).toContain(
-    "'\u2013-nemesis' is not read as an option, because it begins with a typographic dash; write --nemesis",
-  );
-});

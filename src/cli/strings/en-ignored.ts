@@ -5,12 +5,8 @@ export const ignoredEnglish = {
   noEffect: (names: readonly string[], advice: string) =>
     `${joinList(names.map((name) => `--${name}`))} ${plural(names.length, 'has', 'have')} no effect here; ${advice}`,
   unread: (count: number, command: string) => `leave ${plural(count, 'it', 'them')} out (see: help ${command})`,
-  repeated: (flag: string, kept: string, dropped: readonly string[], advice: string) =>
-    `${flag} is repeated, so '${kept}' replaces ${joinList(dropped.map((value) => `'${value}'`))}; ${advice}`,
-  joinValues: (flag: string, list: string) =>
-    `to use them all, write ${flag} ${/[\s;]/.test(list) ? `"${list}"` : list}`,
-  joinFiles: 'to use them all, put their lines in one file',
-  giveOnce: 'give only one value',
+  repeated: (flag: string, kept: string, dropped: readonly string[]) =>
+    `${flag} is repeated, so '${kept}' replaces ${joinList(dropped.map((value) => `'${value}'`))}; give only one value`,
   planReplaced: (count: number, lines: readonly string[] | null) =>
     `--plan replaces the scenario’s own plan, and drops ${count} of its lines; to keep them, ${
       lines === null

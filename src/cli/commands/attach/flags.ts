@@ -1,6 +1,6 @@
 /** The flags of `attach`, and how they are separated from the arguments of the attached program. */
 import { BadInput } from '#cli/command.ts';
-import { findFlag, parseFlags, type FlagTable, type FlagValues, type ParsedArgs } from '#cli/flags.ts';
+import { findFlag, parseFlags, withPlainDashes, type FlagTable, type FlagValues, type ParsedArgs } from '#cli/flags.ts';
 import { cli } from '#cli/strings/strings.ts';
 import { TOPOLOGIES, WORKLOADS } from '#protocols/attached/node/state.ts';
 
@@ -165,7 +165,7 @@ export function splitArgs(
   const own: string[] = [];
   const command: string[] = [];
   for (let at = 0; at < args.length; at += 1) {
-    const arg = args[at]!;
+    const arg = withPlainDashes(args[at]!, table);
     if (arg === '--') {
       command.push(...args.slice(at + 1));
       break;
@@ -173,7 +173,7 @@ export function splitArgs(
     const [typed = '', value] = arg.split(/=(.*)/s);
     const name = findFlag(typed, table);
     if (!arg.startsWith('-') || (command.length > 0 && (name === undefined || name in JEPSEN_FLAGS))) {
-      command.push(arg);
+      command.push(args[at]!);
       continue;
     }
     own.push(arg);
