@@ -63,6 +63,33 @@ test('a circuit breaker sends one trial per pause, doubles the pause, and closes
   expect(run.shareOf('s1', run.notes('restores-server')[0]!.time)).toBeCloseTo(1 / 3, 1);
 });
 
+describe('a request that is queued when a circuit breaker opens', () => {
+  const pool = { servers: 1, rate: 0, maxConnections: 1, maxFails: 1, failTimeout: 500 };
+  const config = { ...pool, serviceTime: 200, responseTimeout: 300 };
+  const requests = '100ms request c1 get /a\n110ms request c1 get /b\n120ms request c1 get /c';
+
+  test('is the trial as soon as the pause ends', () => {
+    const plan = `0s request s1 fail 100% hang\n${requests}\n500ms request s1 fail off`;
+    const run = runBalancer(config, plan, 6_000);
+    const { time, pause } = run.notes('ejects-server')[0]!;
+    expect(run.notes('sends-trial').map((trial) => trial.time)).toEqual([time + pause + 1]);
+    expect(run.ended.map(({ outcome }) => outcome)).toEqual(['failed', 'ok', 'ok']);
+    const old = runBalancer(config, plan, 6_000, { uncorrected: ['serve-queue-after-pause'] });
+    expect(old.ended.map(({ outcome }) => outcome)).toEqual(['failed', 'unknown', 'unknown']);
+  });
+
+  test('waits for the doubled pause if another trial fails first', () => {
+    const plan = `0s request s1 fail 100% hang\n${requests}\n1500ms request s1 fail off`;
+    const run = runBalancer(config, plan, 6_000);
+    const ejections = run.notes('ejects-server');
+    expect(ejections.map(({ pause }) => pause)).toEqual([500, 1_000]);
+    expect(run.notes('sends-trial').map(({ time }) => time)).toEqual(
+      ejections.map(({ time, pause }) => time + pause + 1),
+    );
+    expect(run.ended.map(({ outcome }) => outcome)).toEqual(['failed', 'failed', 'ok']);
+  });
+});
+
 sweep(['generic', 'haproxy'])('slow start lets a returning server’s share grow (%s)', (product) => {
   const plan = '0ms request lb1 disable s1\n100ms request lb1 enable s1';
   const run = runBalancer({ ...STEADY, product, servers: 2, slowStart: 2_000 }, plan, 3_000);

@@ -7,6 +7,7 @@ import { GRADING_CORRECTIONS } from '#protocols/shared/kit/node/corrections.ts';
 import { generatorCode } from '#protocols/shared/load/node/generator.ts';
 import { parseLoadCommand, parseSlowdown } from '#protocols/shared/load/text/commands.ts';
 import { balancerCode } from '#protocols/shared/proxy/node/balancer.ts';
+import { PROXY_CORRECTIONS } from '#protocols/shared/proxy/node/corrections.ts';
 import { proxyConnections } from '#protocols/shared/proxy/node/wire.ts';
 import { resolveOperatorCommand } from '#protocols/shared/proxy/text/commands.ts';
 import { serverCode } from './node/server.ts';
@@ -25,7 +26,7 @@ const connections: Connections<State, Message> = proxyConnections((state) =>
 export const balancer: Protocol<State, Message, Durable> = {
   name: 'balancer',
   settings: BALANCER_SETTINGS,
-  corrections: { ...GRADING_CORRECTIONS, ...connectionCorrections(connections) },
+  corrections: { ...GRADING_CORRECTIONS, ...connectionCorrections(connections), ...PROXY_CORRECTIONS },
   usesSeed: true,
   limits: { servers: 1 + MAX_BALANCERS + MAX_RUN_SERVERS, clients: 5, inbox: LOAD_LIMITS.inbox },
   nodes: (config) => ({ servers: nodesFor(config) }),

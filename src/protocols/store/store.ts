@@ -20,6 +20,7 @@ import { protocolOf } from '#protocols/shared/kit/protocol.ts';
 import { generatorCode } from '#protocols/shared/load/node/generator.ts';
 import { parseLoadCommand, parseSlowdown } from '#protocols/shared/load/text/commands.ts';
 import { balancerCode } from '#protocols/shared/proxy/node/balancer.ts';
+import { PROXY_CORRECTIONS } from '#protocols/shared/proxy/node/corrections.ts';
 import { proxyConnections } from '#protocols/shared/proxy/node/wire.ts';
 import { resolveOperatorCommand } from '#protocols/shared/proxy/text/commands.ts';
 import { RAFT_CORRECTIONS } from '#protocols/raft/node/group.ts';
@@ -95,6 +96,7 @@ export const store: Protocol<State, Message, Durable> = {
       ...ZAB_CORRECTIONS,
       ...PRIMARY_BACKUP_CORRECTIONS,
       ...STORE_CORRECTIONS,
+      ...PROXY_CORRECTIONS,
     },
     settings: STORE_SETTINGS,
     usesSeed: true,

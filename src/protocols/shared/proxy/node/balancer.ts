@@ -10,14 +10,14 @@ import type { Env, Input, Millis, NodeId } from '#model/protocol.ts';
 import type { NodeCode } from '#protocols/shared/kit/node/code.ts';
 import type { LoadRequest, LoadResponse } from '#protocols/shared/load/node/wire.ts';
 import { finishCheck, initialHealth, onCheckConnected, onCheckTimer, startChecks } from './active-checks.ts';
-import { dispatch, reject, serveQueues, stopWaiting } from './dispatch.ts';
+import { dispatch, nextReturn, reject, serveQueues, stopWaiting } from './dispatch.ts';
 import { onCommand, type OperatorParser } from './operator.ts';
 import { countSuccess } from './passive-checks.ts';
 import { abandon, hedge, onFailure, onResponse } from './retries.ts';
 import { MAX_OPEN_REQUESTS, refillBudget, RETRY_COST, RETRY_RESERVE, type ProxyConfig } from './settings.ts';
 import type { BalancerState, Try } from './state.ts';
 import { cancelTry, MAX_TRIES, moveTry, openConnection, sendRequest } from './tries.ts';
-import { jobOf, ProxyTurn, type Job } from './turn.ts';
+import { earlier, jobOf, ProxyTurn, type Job } from './turn.ts';
 import { answerProbe, isProbe, type ProxyMessage } from './wire.ts';
 
 /** Keeps a step within `LIMITS.effects`. Further requests are handled in another step at the same time. */
@@ -183,7 +183,7 @@ function handleDue(turn: ProxyTurn, limit: Millis): void {
       const job = jobOf(pending);
       advance(turn, job, limit);
       turn.store(job);
-    } else if (!serveQueues(turn)) return turn.wakeAt(pending?.due ?? null);
+    } else if (!serveQueues(turn)) return turn.wakeAt(earlier(pending?.due ?? null, nextReturn(turn)));
   }
   turn.wakeAt(turn.clock);
 }

@@ -4,15 +4,16 @@ import { stickKey } from '#balancing/pool.ts';
 import { streamNamed } from '#base/named-random.ts';
 import { lookUp, withEntry } from '#base/persistent-map.ts';
 import { firstValue, withoutValue, withValue } from '#base/sorted-map.ts';
-import type { NodeId } from '#model/protocol.ts';
+import type { Millis, NodeId } from '#model/protocol.ts';
 import { responseTo, type LoadRequest } from '#protocols/shared/load/node/wire.ts';
+import { lacks } from './corrections.ts';
 import type { PickReason, RejectReason } from './notes.ts';
 import { admit } from './passive-checks.ts';
 import type { ProxyConfig } from './settings.ts';
 import type { BalancerState } from './state.ts';
-import { isFull, isUsable, statusesOf, turnsSessionsAway } from './status.ts';
+import { endOfPause, isEjected, isFull, isUsable, statusesOf, turnsSessionsAway } from './status.ts';
 import { startTry } from './tries.ts';
-import type { Job, ProxyTurn } from './turn.ts';
+import { earlier, type Job, type ProxyTurn } from './turn.ts';
 import { CLOSED } from './wire.ts';
 
 const PICKS = streamNamed('balancer picks');
@@ -108,6 +109,14 @@ export function stopWaiting(turn: ProxyTurn, job: Job): void {
   if (waiting?.kind !== 'queue') return;
   const holder = waiting.server === ALL_FULL ? turn.state : turn.edit(waiting.server);
   holder.queue = withoutValue(holder.queue, job.number);
+}
+
+/** When the next ejected server returns, or null if no request waits for one. No message announces that. */
+export function nextReturn({ state, config: { pool }, clock }: ProxyTurn): Millis | null {
+  if (state.queue.size === 0 || lacks(state.env, 'serve-queue-after-pause')) return null;
+  return state.backends
+    .map(({ health }, server) => (isEjected(pool, server, health, clock) ? endOfPause(pool, server, health) : null))
+    .reduce(earlier, null);
 }
 
 /** Gives a free connection to the request that has waited longest for it. Returns false if there is none to give. */

@@ -9,9 +9,12 @@ const MAX_DOUBLINGS = 3;
 const SLOW_START_STEPS = 20;
 
 /** nginx measures `fail_timeout` in whole seconds, so a server stays out for up to a second longer. */
+function hasCoarseClock(pool: Pool, server: number): boolean {
+  return pool.product === 'nginx' && pool.servers[server]!.failTimeoutMs % 1_000 === 0;
+}
+
 export function failureClock(pool: Pool, server: number, clock: Millis): Millis {
-  const isCoarse = pool.product === 'nginx' && pool.servers[server]!.failTimeoutMs % 1_000 === 0;
-  return isCoarse ? Math.floor(clock / 1_000) * 1_000 : clock;
+  return hasCoarseClock(pool, server) ? Math.floor(clock / 1_000) * 1_000 : clock;
 }
 
 export function pauseOf(pool: Pool, server: number, { failedTrials }: Health): Millis {
@@ -32,6 +35,11 @@ export function hasFailed(pool: Pool, server: number, { fails }: Health): boolea
 /** True while passive checks keep the server out. */
 export function isEjected(pool: Pool, server: number, health: Health, clock: Millis): boolean {
   return hasFailed(pool, server, health) && !isPauseOver(pool, server, health, clock);
+}
+
+/** The first time at which an ejected server may get a trial. */
+export function endOfPause(pool: Pool, server: number, health: Health): Millis {
+  return health.checkedAt! + pauseOf(pool, server, health) + (hasCoarseClock(pool, server) ? 1_000 : 1);
 }
 
 /** True while active checks keep the server out. */

@@ -15,7 +15,7 @@ export type Job = Draft<Pending>;
 
 type Timer = 'timeout' | 'load-report' | `health-check:${string}`;
 
-function earlier(a: Millis | null, b: Millis | null): Millis | null {
+export function earlier(a: Millis | null, b: Millis | null): Millis | null {
   return a === null || (b !== null && b < a) ? b : a;
 }
 
