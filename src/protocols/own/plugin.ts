@@ -16,7 +16,7 @@ import { applicationOf } from './application.ts';
 import type { Description } from './description.ts';
 import { matchingReplies } from './node/byzantine.ts';
 import { ownClientCode, PATIENCE } from './node/client.ts';
-import { OWN_CORRECTIONS } from './node/corrections.ts';
+import { OWN_CORRECTIONS, OWN_NETWORK_CORRECTIONS } from './node/corrections.ts';
 import { EXPLAIN_NOTE, QUORUM_NOTE, ROUTINE_NOTE } from './node/explanations.ts';
 import { handlersOf } from './node/handlers.ts';
 import { LIES_NOTE } from './node/lies.ts';
@@ -59,7 +59,7 @@ export function ownPlugin(name: string, description: Description, guest: Guest, 
     name,
     settings: [...TIMEOUT_SETTINGS, ...(byzantine === 0 ? [] : [liars]), STANDARD_BUILT_INS, PATIENCE],
     corrections: OWN_CORRECTIONS,
-    boundsBuffers: false,
+    networkCorrections: OWN_NETWORK_CORRECTIONS,
     ...(Object.keys(fixedNodes).length > 0 && { nodes: () => fixedNodes }),
     server: { ...serverCode(guest, description, isPure), leads: ({ leads }: ServerState) => leads },
     client: ownClientCode(byzantine === 0 ? service : { ...service, route: matchingReplies(byzantine + 1) }),

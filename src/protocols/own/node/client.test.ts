@@ -83,7 +83,3 @@ test('a scenario that switches a rule off may end with a request pending', async
   expect(await failureOf(1, { plan: '2900ms request c1 work', off: ['reply'] }, respond)).toBeNull();
   expect(await failureOf(1, { plan: '2900ms request c1 work' }, '')).toMatch(/^Progress/);
 });
-
-test('a user’s protocol does not get bounded buffers, so its runs keep their format', async () => {
-  expect((await slowServer(1)).protocol.corrections).not.toHaveProperty('bounded-buffers');
-});
