@@ -31,6 +31,7 @@ export function fileProblem(error: unknown, absent: string): string {
   if (error instanceof TextError) return error.said[LANGUAGE];
   const { code, message } = error as { readonly code?: string; readonly message: string };
   if (code === 'ENOENT' || code === 'ENOTDIR') return absent;
+  if (code === 'ENOSPC') return cli.wrong.diskFull;
   if (code === 'EISDIR') return cli.wrong.directory;
   return code === 'EACCES' || code === 'EPERM' ? cli.wrong.notAllowed : message.replace(/\s+/g, ' ');
 }

@@ -1,22 +1,15 @@
 /** Connects the commands to files, stdout and stderr. */
-import {
-  closeSync,
-  fstatSync,
-  openSync,
-  readdirSync,
-  readFileSync,
-  readSync,
-  realpathSync,
-  statSync,
-  writeFileSync,
-} from 'node:fs';
+import { closeSync, fstatSync, openSync, readdirSync, readFileSync, readSync, realpathSync, statSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { join, resolve } from 'node:path';
 import { admitFile, textOfFile } from '#app/site/files/file-text.ts';
 import { enableWatchdog } from '#hosts/own/watchdog.ts';
 import { draftPlugins, plugins } from '#protocols/index.ts';
 import { EXIT, type Environment } from './command.ts';
+import { fileProblem } from './file-text.ts';
 import { lab } from './lab.ts';
+import { createFile, identifyFile, leadsTo, replaceFile, requireWritable } from './save-file.ts';
+import { createPrinter } from './streams.ts';
 import { cli } from './strings/strings.ts';
 import { unpack } from './unpack.ts';
 
@@ -58,6 +51,11 @@ function readAll(file: number, admit: (bytes: number) => void): Uint8Array {
 function createEnvironment(isCheckout: boolean): Environment {
   // `npm run` starts in the project's root folder, but paths should be relative to the user's directory.
   const folder = isCheckout ? (process.env['INIT_CWD'] ?? '.') : '.';
+  const printError = createPrinter(process.stderr);
+  const print = createPrinter(process.stdout, (error) => {
+    printError(`consensus-lab: ${cli.wrong.notPrinted(fileProblem(error, cli.wrong.noFile))}\n`);
+    process.once('exit', () => (process.exitCode = EXIT.failure));
+  });
   return {
     plugins: isCheckout
       ? [...plugins, ...draftPlugins().map((draft) => ({ ...draft, unlisted: true as const }))]
@@ -69,15 +67,9 @@ function createEnvironment(isCheckout: boolean): Environment {
     }),
     publicUrl: process.env['LAB_PUBLIC_URL'],
     cores: availableParallelism(),
-    write: (text) => {
-      process.stdout.write(text);
-    },
-    log: (line) => {
-      process.stderr.write(`${line}\n`);
-    },
-    ...(process.stderr.isTTY && {
-      progress: (line: string | null) => void process.stderr.write(`\r\x1b[K${line ?? ''}`),
-    }),
+    write: print,
+    log: (line) => printError(`${line}\n`),
+    ...(process.stderr.isTTY && { progress: (line: string | null) => printError(`\r\x1b[K${line ?? ''}`) }),
     read(path, decode = textOfFile, admit = admitFile) {
       const file = path === '-' ? 0 : openSync(resolve(folder, path), 'r');
       try {
@@ -89,16 +81,21 @@ function createEnvironment(isCheckout: boolean): Environment {
       }
     },
     list: (path) => (path === '-' ? null : listFolder(resolve(folder, path))),
-    save: (path, text) => writeFileSync(resolve(folder, path), text),
+    save(path, text, options) {
+      const file = resolve(folder, path);
+      if (options?.mustBeNew === true) return createFile(file, text);
+      // Opening these again would truncate a file behind `>>`, and fails for a socket.
+      if (leadsTo(file, process.stdout.fd)) return print(text);
+      if (leadsTo(file, process.stderr.fd)) return printError(text);
+      replaceFile(file, text);
+    },
+    requireWritable: (path) => requireWritable(resolve(folder, path)),
+    identify: (path) => identifyFile(path === '-' ? 0 : resolve(folder, path)),
   };
 }
 
 /** Runs the command in `process.argv`, and sets the exit code. */
 export async function runProgram({ isCheckout }: { readonly isCheckout: boolean }): Promise<void> {
-  // A reader that closes the pipe early, as `| head` does, is not an error.
-  process.stdout.on('error', (error: NodeJS.ErrnoException) => {
-    process.exit(error.code === 'EPIPE' ? 0 : 3);
-  });
   enableWatchdog(cli.own.stuck, EXIT.broken);
   process.exitCode = await lab(process.argv.slice(2), createEnvironment(isCheckout));
 }

@@ -10,6 +10,7 @@ export const PAGE_FLAGS = {
 } as const satisfies FlagTable;
 
 export function checkPageFlags(flags: FlagValues<typeof PAGE_FLAGS>): void {
+  if (flags.html !== undefined && !/\.html?$/i.test(flags.html)) throw new BadInput(cli.wrong.htmlName(flags.html));
   for (const name of ['note', 'all-subjects'] as const)
     if (flags[name] !== undefined && flags.html === undefined) throw new BadInput(cli.wrong.needsHtml(name));
 }

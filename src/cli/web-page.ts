@@ -13,10 +13,10 @@ import { summarise } from '#app/site/web-page/summary.ts';
 import { buildOfPage } from '#hosts/offline/site.ts';
 import { parsePublicUrl } from '#setup/public-url.mjs';
 import { BadInput, type Context } from './command.ts';
-import { fileProblem } from './file-text.ts';
 import type { FlagValues } from './flags.ts';
 import type { PAGE_FLAGS } from './web-page-flags.ts';
 import { requireLoaded, sourcesOfRuns, type Whole } from './input.ts';
+import { saveOutput } from './outputs.ts';
 import { SITE_FOLDER } from './site.ts';
 import { cli, LANGUAGE } from './strings/strings.ts';
 
@@ -47,7 +47,6 @@ export async function saveWebPage(
   { fragment, runs, about = '', opensAtResult = false }: PageOfRun,
 ): Promise<void> {
   const { html: path = '', note = about } = flags;
-  if (!/\.html?$/i.test(path)) throw new BadInput(cli.wrong.htmlName(path));
   const kind = await chooseTemplate(fragment);
   if (kind === null) throw new BadInput(cli.wrong.htmlTooLarge);
   const template = await loadTemplate(context, flags['all-subjects'] === true ? 'full' : kind);
@@ -60,11 +59,7 @@ export async function saveWebPage(
     opensAtResult,
   });
   const page = writeWebPage(template, { fragment, site: parsePublicUrl(context.publicUrl), ...told });
-  try {
-    context.save(path, page);
-  } catch (error) {
-    throw new BadInput(`--html: ${path}: ${fileProblem(error, cli.wrong.noFolder)}`);
-  }
+  saveOutput(context, 'html', path, page);
 }
 
 /** The package includes the template. A clone builds it if it is missing or out of date. */

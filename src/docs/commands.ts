@@ -32,7 +32,7 @@ const EXIT_CODES = table(
     ['0', 'success'],
     ['1', 'a property was violated, a replay diverged, or an expectation was missed'],
     ['2', 'bad input; one line on stderr says what is wrong and where'],
-    ['3', 'internal error'],
+    ['3', 'internal error or unwritable stdout'],
     ['4', 'undecided, for example because a limit was reached'],
   ],
 );

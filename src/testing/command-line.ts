@@ -1,4 +1,5 @@
 /** Runs the command line in this process and returns its output, error output and exit code. */
+import { normalize } from 'node:path';
 import type { Environment as Context } from '#cli/command.ts';
 import { lab } from '#cli/lab.ts';
 
@@ -36,7 +37,9 @@ export async function commandLine(
       const inside = Object.keys(files).filter((path) => path.startsWith(`${folder}/`));
       return inside.length === 0 ? null : inside.map((path) => path.slice(folder.length + 1));
     },
-    save(path, text) {
+    identify: normalize,
+    save(path, text, options) {
+      if (options?.mustBeNew === true && path in files) throw Object.assign(new Error(path), { code: 'EEXIST' });
       files[path] = text;
     },
   });

@@ -66,7 +66,7 @@ function requireStore({ protocol, commands }: ProtocolPlugin): void {
   }
 }
 
-/** Runs the node until stdin ends or a signal arrives. Rejects if the node fails. */
+/** Runs the node until stdin ends, stdout is closed or a signal arrives. Rejects if the node fails. */
 function serving(settings: Settings, { data, log }: Flags, context: Context): Promise<number> {
   return new Promise((finish, failed) => {
     const folder = data === undefined ? null : resolve(process.env['INIT_CWD'] ?? '.', data);
@@ -93,9 +93,11 @@ function serving(settings: Settings, { data, log }: Flags, context: Context): Pr
       served.stop();
       process.stdin.off('data', onData).off('end', stop).destroy();
       process.off('SIGTERM', stop).off('SIGINT', stop);
+      process.stdout.off('error', stop);
     };
     process.stdin.setEncoding('utf8').on('data', onData).on('end', stop);
     process.on('SIGTERM', stop).on('SIGINT', stop);
+    process.stdout.on('error', stop);
   });
 }
 

@@ -14,6 +14,8 @@ import { findHeadline } from '#cli/conclusion.ts';
 import { printReport } from '#cli/document.ts';
 import { openRun, warnOfOldFormat } from '#cli/input.ts';
 import { cli, LANGUAGE } from '#cli/strings/strings.ts';
+import { linkInWebPage } from '#app/share/web-page.ts';
+import { checkOutputs } from '#cli/outputs.ts';
 import { checkPageFlags, PAGE_FLAGS } from '#cli/web-page-flags.ts';
 import { warnOfLabBug, warnOfTimeouts, warnOfUnworkableSettings } from '#cli/diagnosis.ts';
 import { ROUNDS_FLAG } from './run.ts';
@@ -30,6 +32,7 @@ export const replay = defineCommand({
   async run({ flags, positionals }, context) {
     checkPageFlags(flags);
     const opened = await openRun(context, singleArgument(positionals, cli.wrong.runOrFile));
+    checkOutputs(context, flags, { keeps: { html: (text) => linkInWebPage(text) !== null } });
     warnOfOldFormat(context, opened);
     const { plugin, shared } = opened;
     const { scenario } = shared.trace;

@@ -25,6 +25,7 @@ async function measure(line: string, plan = '', subject: Omit<Subject, 'protocol
     warn: (text) => void err.push(text),
     progress: (text) => void progress.push(text),
     read: () => plan,
+    inputs: new Set(),
     save: () => undefined,
   };
   const { flags } = parseFlags(splitArguments(line), MEASURE_FLAGS);

@@ -3,11 +3,12 @@ import { createInterface } from 'node:readline';
 import { wholeNumber } from '#cli/arguments.ts';
 import { EXIT, type Context } from '#cli/command.ts';
 import { warnOfIgnoredFlags } from '#cli/ignored-flags.ts';
+import { checkOutputs } from '#cli/outputs.ts';
 import { cli } from '#cli/strings/strings.ts';
 import { checkCombinations, splitArgs, type Flags } from './flags.ts';
 import { ignoredBySetup } from './ignored.ts';
 import { servePage } from './page/server.ts';
-import { openSaved, requireWritable, saveRun } from './save.ts';
+import { openSaved, saveRun } from './save.ts';
 import { Session } from './session.ts';
 import { setupOf } from './setup.ts';
 import { rerunLines, Terminal } from './terminal.ts';
@@ -22,9 +23,9 @@ export async function runAttach(given: readonly string[], context: Context): Pro
   const { flags, warnings, command } = splitArgs(given);
   for (const warning of warnings) context.warn(warning);
   checkCombinations(flags);
-  if (flags.save !== undefined) requireWritable(context, flags.save);
   const setup = await setupOf(flags, command, context);
   const saved = flags.rerun === undefined ? null : await openSaved(context, flags.rerun);
+  checkOutputs(context, flags, { others: command });
   warnOfIgnoredFlags<Flags & TestFlags>(
     context,
     flags,

@@ -183,7 +183,7 @@ test.each([
     [process.execPath, '-e', 'console.error("no such module"); process.exit(3)'],
     'n0 exited with code 3 before it replied to init; its last output was: no such module',
   ],
-  [['--save', 'no/run.json', 'x'], '--save no/run.json: no such directory'],
+  [['--save', 'no/run.json', 'x'], '--save: no/run.json: no such directory'],
   [['--console', 'x'], '--console cannot be combined with --test'],
 ])('%j exits with 2 and a one-sentence message', async (args, sentence) => {
   expect(await command('attach', '--test', '--nodes', '1', '--runs', '9', ...args).ended).toEqual({

@@ -1,6 +1,4 @@
 /** Saves and loads a run of attached programs as a `.lab.json` file. */
-import { accessSync, constants } from 'node:fs';
-import { dirname, resolve } from 'node:path';
 import { firstViolation, type Branch } from '#app/run/branch.ts';
 import { writeFile } from '#app/share/file.ts';
 import { replayWithMoments } from '#app/share/replaying.ts';
@@ -10,29 +8,26 @@ import { shortName } from '#model/own-name.ts';
 import { attachedSource } from '#protocols/index.ts';
 import { BadInput, type Context } from '#cli/command.ts';
 import { fileProblem, openRun } from '#cli/input.ts';
+import { saveUnderFreeName } from '#cli/outputs.ts';
 import { cli } from '#cli/strings/strings.ts';
 
 const strings = cli.attach.wrong;
 
 export type SavedRun = Pick<Branch, 'scenario' | 'moments' | 'script'>;
 
-/** Checks the path before the run starts, because the run cannot be reproduced if saving fails. Throws BadInput. */
-export function requireWritable(context: Context, path: string): void {
-  try {
-    accessSync(dirname(resolve(context.folder ?? '.', path)), constants.W_OK);
-  } catch (error) {
-    throw new BadInput(`--save ${path}: ${fileProblem(error, cli.wrong.noFolder)}`);
-  }
-}
-
-/** The saved run opens at its first violation. Returns the path, or warns and returns null. */
-export function saveRun(context: Context, branch: Branch, path: string): string | null {
+/**
+ * The saved run opens at its first violation. With `needsFreeName`, an existing file stays and the name gets a number.
+ * Returns the path, or warns and returns null.
+ */
+export function saveRun(context: Context, branch: Branch, path: string, needsFreeName = false): string | null {
   const { plugin, scenario, script, moments } = branch;
   const { world } = moments.at(-1)!;
   const trace = { version: 1, scenario, script, length: world.seq } as const;
   const position = firstViolation(branch, 0, world.seq) ?? world.seq;
   try {
-    context.save(path, writeFile(plugin, { trace, position, checksum: signature(world) }));
+    const text = writeFile(plugin, { trace, position, checksum: signature(world) });
+    if (needsFreeName) return saveUnderFreeName(context, path, text);
+    context.save(path, text);
     return path;
   } catch (error) {
     context.warn(`${path}: ${fileProblem(error, cli.wrong.noFolder)}`);

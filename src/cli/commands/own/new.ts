@@ -5,7 +5,7 @@ import { withSuggestion } from '#library/input.ts';
 import { STARTING_CODE, TRACK_SOURCES } from '#protocols/own/track/sources.ts';
 import { TRACK_STEPS } from '#model/track.ts';
 import { singleArgument } from '#cli/arguments.ts';
-import { BadInput, defineCommand, EXIT, type Context } from '#cli/command.ts';
+import { BadInput, defineCommand, EXIT } from '#cli/command.ts';
 import { fileProblem } from '#cli/input.ts';
 import { cli } from '#cli/strings/strings.ts';
 
@@ -28,10 +28,10 @@ export const newFile = defineCommand({
     const source =
       example === undefined ? new Map(Object.entries(TRACK_SOURCES)).get(name) : await exampleSource(example);
     if (source === undefined) throw new BadInput(withSuggestion(strings.unknownExample(name, NAMES), name, NAMES));
-    if (exists(context, path)) throw new BadInput(strings.exists(path));
     try {
-      context.save(path, source);
+      context.save(path, source, { mustBeNew: true });
     } catch (error) {
+      if ((error as NodeJS.ErrnoException).code === 'EEXIST') throw new BadInput(strings.exists(path));
       throw new BadInput(`${path}: ${fileProblem(error, cli.wrong.noFolder)}`);
     }
     context.write(
@@ -40,13 +40,3 @@ export const newFile = defineCommand({
     return EXIT.ok;
   },
 });
-
-/** A file that cannot be read exists too. */
-function exists(context: Context, path: string): boolean {
-  try {
-    context.read(path, () => '');
-    return true;
-  } catch (error) {
-    return !['ENOENT', 'ENOTDIR'].includes((error as { readonly code?: string }).code ?? '');
-  }
-}

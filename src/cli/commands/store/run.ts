@@ -4,11 +4,11 @@ import { writeFile } from '#app/share/file.ts';
 import { bucketsCsv } from '#checks/measure/export.ts';
 import { time } from '#cli/arguments.ts';
 import { BadInput, EXIT, pluginOf, writeJson, type Context } from '#cli/command.ts';
-import { save } from '#cli/commands/run.ts';
 import { warnOfIgnoredFlags } from '#cli/ignored-flags.ts';
 import { measureAll, measureOne, threadsOf } from '#cli/measure/pool.ts';
 import { exitCodeOf, writeCsv } from '#cli/measure/run.ts';
 import { isOpenEnded, setupOf, startOf, withoutRepeats } from '#cli/measure/setup.ts';
+import { checkOutputs, saveOutput, survivesRewriting } from '#cli/outputs.ts';
 import { measureEnglish } from '#cli/strings/en-measure.ts';
 import { storeEnglish as strings } from '#cli/strings/en-store.ts';
 import { cli, LANGUAGE } from '#cli/strings/strings.ts';
@@ -112,8 +112,10 @@ function textIfFile(context: Context, path: string): string | null {
 }
 
 function saveScenario(context: Context, plugin: ProtocolPlugin, { scenario }: MeasuredSetup, flags: StoreFlags): void {
-  if (flags.save !== undefined)
-    save(context, flags.save, writeFile(plugin, { trace: traceUntil(scenario, [], 0), position: 0, checksum: null }));
+  if (flags.save === undefined) return;
+  checkOutputs(context, flags, { keeps: { save: (text) => survivesRewriting(text, Object.keys(flags)) } });
+  const shared = { trace: traceUntil(scenario, [], 0), position: 0, checksum: null };
+  saveOutput(context, 'save', flags.save, writeFile(plugin, shared));
 }
 
 function printList(context: Context, { measurable }: ProtocolPlugin, flags: StoreFlags): number {

@@ -5,12 +5,12 @@ import { join, resolve } from 'node:path';
 import { wholeNumber } from '#cli/arguments.ts';
 import { checkCombinations, commandOf, type Flags } from '#cli/commands/attach/flags.ts';
 import { ignoredBySetup } from '#cli/commands/attach/ignored.ts';
-import { requireWritable } from '#cli/commands/attach/save.ts';
 import { setupOf } from '#cli/commands/attach/setup.ts';
 import type { TestFlags } from '#cli/commands/attach/test-flags.ts';
 import { BadInput, type Context } from '#cli/command.ts';
 import { warnOfIgnoredFlags } from '#cli/ignored-flags.ts';
 import { fileProblem } from '#cli/input.ts';
+import { checkOutputs } from '#cli/outputs.ts';
 import { cli } from '#cli/strings/strings.ts';
 import { MOST_PROGRAMS } from '#protocols/attached/node/names.ts';
 import { runTests } from './test-mode.ts';
@@ -74,9 +74,9 @@ export async function runMaelstromTest(
   if (command.length === 0) throw new BadInput(cli.attach.wrong.noBin);
   const flags = attachFlagsOf(typed);
   checkCombinations(flags);
-  if (flags.save !== undefined) requireWritable(context, flags.save);
   // Checks all flags before anything is written to the disk.
   const checked = await setupOf(flags, command, context, 'maelstrom');
+  checkOutputs(context, flags, { others: command });
   warnOfIgnoredFlags<Flags & TestFlags>(context, typed, [
     ...ignoredBySetup(checked),
     [['nodes', 'node', 'nodes-file'], 'node-count' in typed, cli.ignored.overriddenBy('--node-count')],

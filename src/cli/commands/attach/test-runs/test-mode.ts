@@ -65,7 +65,8 @@ export async function runTests(
   const failure = totals.failed > 0 ? await reportFailure(testing, shown, command, invocation) : null;
   if (failure === null) {
     const path = flags.save ?? (totals.undecided > 0 ? invocation.file : undefined);
-    if (path !== undefined && saveRun(context, shown.branch, path) !== null) say([cli.attach.saved(path)]);
+    const file = path === undefined ? null : saveRun(context, shown.branch, path, flags.save === undefined);
+    if (file !== null) say([cli.attach.saved(file)]);
     if (path === undefined && totals.undecided > 0) say([strings.howToSave]);
   }
   if (flags.json === true) writeJson(context, { ...totals, nemeses: setup.nemeses, runs, failure });
@@ -136,12 +137,13 @@ async function reportFailure(testing: Testing, failed: TestResult, command: read
   const { flags, context, say } = testing;
   // Saved before shrinking, which takes minutes and may be interrupted.
   const path = flags.save ?? invocation.file ?? `failed-seed-${failed.seed}.lab.json`;
-  let file = saveRun(context, failed.branch, path);
+  let file = saveRun(context, failed.branch, path, flags.save === undefined);
   const shrinks = flags['no-shrink'] !== true && !isScripted(flags);
   const shrunk = shrinks && failed.faults.length > 0 ? await shrinkAndReport(testing, failed) : null;
   const { branch, seed } = shrunk?.example ?? failed;
   const { faults } = shrunk ?? failed;
-  if (branch !== failed.branch) file = saveRun(context, branch, path);
+  if (branch !== failed.branch)
+    file = saveRun(context, branch, file ?? path, file === null && flags.save === undefined) ?? file;
   const repeat = repeatCommand(invocation, command, seed, faults);
   // Without faults there is nothing to shrink, so the failed run is the only one.
   const { failures, runs } = shrunk ?? { failures: 1, runs: 1 };
