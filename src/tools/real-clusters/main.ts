@@ -10,8 +10,9 @@ import { formatComparison } from './report.ts';
 async function main(args: readonly string[]): Promise<void> {
   if (args.includes('--help')) return console.log(USAGE);
   const { system, names, flags, chosen } = readArguments(args);
-  const queue = chosen.map(([name, options]) => [name, prepareJob(system, options)] as const).values();
-  const missing = findMissingRequirement(system);
+  const jobs = new Map(chosen.map(([name, options]) => [name, prepareJob(system, options)]));
+  const queue = jobs.entries();
+  const missing = findMissingRequirement(system, [...jobs.values()]);
   if (missing !== null) throw new Error(missing);
   const version = readVersion(system)!;
   const log = flags.logs === undefined ? 'ignore' : openSync(flags.logs, 'w');

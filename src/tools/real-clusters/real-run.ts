@@ -5,6 +5,7 @@ import { text } from 'node:stream/consumers';
 import { fileURLToPath } from 'node:url';
 import { build } from 'esbuild';
 import type { Job, RealOutcome } from './sandbox/job.ts';
+import { resetsCutLinks } from './sandbox/network.ts';
 import type { System } from './systems.ts';
 
 /** A user namespace lets anyone create the others. */
@@ -25,10 +26,12 @@ export function readVersion({ versionCommand: [program, ...args] }: System): str
 }
 
 /** Says what this machine lacks, or returns null if it can run the system. */
-export function findMissingRequirement(system: System): string | null {
+export function findMissingRequirement(system: System, jobs: readonly Job[] = []): string | null {
   if (process.platform !== 'linux') return 'Real clusters need Linux.';
   if (readVersion(system) === null) return `${system.title} is not installed. ${system.installation}`;
   if (spawnSync('ip', ['-V'], { env }).status !== 0) return '`ip` is not installed. Run `apt install iproute2`.';
+  if (jobs.some(({ scenario }) => resetsCutLinks(scenario)) && spawnSync('nft', ['-v'], { env }).status !== 0)
+    return 'cuts=reset needs `nft`. Run `apt install nftables`.';
   const { status, stderr, error } = spawnSync('unshare', [...UNSHARE_OPTIONS, 'ip', 'link', 'add', 'type', 'veth'], {
     env,
     encoding: 'utf8',

@@ -59,7 +59,7 @@ export const ZOOKEEPER: System = {
   // is not copied, because after a cut it rejoins long before its next resend, whereas the lab waits for that.
   closest: { committedLogLimit: 500, snapshotEvery: 200, finalizeWait: 40, retryAfter: 2_600 },
   conditions: 'ZooKeeper ran with a tick of one second and local sessions.',
-  mapped: ['tickTime', 'initLimit', 'syncLimit', 'observers', ...CLIENT_SETTINGS],
+  mapped: ['tickTime', 'initLimit', 'syncLimit', 'observers', 'cuts', ...CLIENT_SETTINGS],
   readModes: ['local', 'sync'],
   timeUnit: 'tickTime',
   settlingTime: (env) => ticksToMillis(env, 'syncLimit') + ticksToMillis(env, 'initLimit'),

@@ -138,6 +138,13 @@ export const ZOOKEEPER_EXPERIMENTS: { readonly [name: string]: RunOptions } = {
   'client-outlives-all-disks': {
     plan: '1s request c1>n3 put x 1; 2s crash n1,n2,n3; 3s restart n1,n2,n3 empty; 5s request c1>n1 get x; 5s request c2>n1 get x',
   },
+  'best-is-rejected-by-majority': {
+    servers: 5,
+    // As in ZooKeeper, the wait for a better vote is twice the pause between attempts to connect, which decides this run.
+    settings: { cuts: 'reset', finalizeWait: 200 },
+    until: 8_000,
+    plan: '0s cut n5-n1,n5-n2,n5-n3',
+  },
   'long-isolation': { plan: '2s isolate n1; 10s heal' },
   'leader-restarts-at-once': {
     plan: '1s request c1>n3 put x 1; 2s crash n3; 2150ms restart n3; 4s request c2>n3 put x 2',

@@ -1,6 +1,6 @@
 /**
  * The private network. Each server has a namespace, and the clients share this process's. All packets pass through a
- * router, which silently drops those of a cut link.
+ * router, which silently drops those of a cut link, or with `cuts=reset` answers them with a TCP reset.
  */
 import { execFileSync } from 'node:child_process';
 import type { LinkId } from '#model/ids.ts';
@@ -15,19 +15,38 @@ export const INSPECTOR_ADDRESS = '10.77.0.100';
 const CAP_BACKOFF =
   'cd /proc/sys/net/ipv4; if [ -e tcp_rto_max_ms ]; then echo 1000 > tcp_rto_max_ms; echo 255 > tcp_retries2; fi';
 
+const FIREWALL = `
+  add table lab
+  add set lab cuts { type ipv4_addr . ipv4_addr; }
+  add chain lab forward { type filter hook forward priority 0; }
+  add rule lab forward ip saddr . ip daddr @cuts reject with tcp reset
+`;
+
+function changeFirewall(commands: string): void {
+  execFileSync('ip', ['netns', 'exec', 'router', 'nft', commands]);
+}
+
 function runShell(script: string): void {
   execFileSync('sh', ['-ec', script], { stdio: 'pipe' });
+}
+
+export function resetsCutLinks({ config }: Scenario): boolean {
+  return config['cuts'] === 'reset';
 }
 
 export class Network {
   readonly cuts = new Set<LinkId>();
   readonly #servers: readonly NodeId[];
   readonly #clients: readonly NodeId[];
+  readonly #resets: boolean;
 
-  constructor({ servers, clients }: Scenario) {
+  constructor(scenario: Scenario) {
+    const { servers, clients } = scenario;
+    this.#resets = resetsCutLinks(scenario);
     this.#servers = servers;
     this.#clients = clients;
     runShell(`ip netns add router; ip netns exec router sh -c 'echo 1 > /proc/sys/net/ipv4/ip_forward'`);
+    if (this.#resets) changeFirewall(FIREWALL);
     this.#attach(0, '', [INSPECTOR_ADDRESS, ...clients.map((id) => this.addressOf(id))]);
     for (const [index, id] of servers.entries()) {
       runShell(`ip netns add ${this.namespaceOf(id)}`);
@@ -65,8 +84,12 @@ export class Network {
       if (isCut) this.cuts.add(link);
       else this.cuts.delete(link);
       const [from, to] = endsOf(link).map((id) => this.addressOf(id));
-      input += `rule ${isCut ? 'add' : 'del'} priority 1 from ${from} to ${to} blackhole\n`;
+      input += this.#resets
+        ? `${isCut ? 'add' : 'delete'} element lab cuts { ${from} . ${to} }\n`
+        : `rule ${isCut ? 'add' : 'del'} priority 1 from ${from} to ${to} blackhole\n`;
     }
-    if (input !== '') execFileSync('ip', ['-n', 'router', '-batch', '-'], { input });
+    if (input === '') return;
+    if (this.#resets) changeFirewall(input);
+    else execFileSync('ip', ['-n', 'router', '-batch', '-'], { input });
   }
 }
