@@ -51,7 +51,7 @@ export const english: ZabStrings = {
     'A server responds to a worse vote with its own, and resends its vote even while it receives others. ZooKeeper does neither, but sends its latest vote whenever a connection opens.',
     'A server that has refused its leader’s epoch waits before it sends its next vote. A ZooKeeper follower sends it immediately.',
     'A server that is waiting for a better vote still moves to a newer round if the sender is its candidate, is needed for its quorum, or has not voted in its round. In ZooKeeper, only a better vote cancels that wait, and any other vote restarts it.',
-    'With cuts=reset, a server that has the best vote but reaches only a minority can keep winning, even if the rest could form a quorum. This stall has not been checked against ZooKeeper.',
+    'With cuts=reset, a server that has the best vote but reaches only a minority can keep winning, even if the rest could form a quorum. ZooKeeper 3.8.0 stalls in the same way.',
     'A new leader steps down if a follower’s history is more recent than its own. ZooKeeper only disconnects that follower.',
     'A follower that receives COMMIT for an unknown proposal starts an election. In ZooKeeper, it logs a warning or exits.',
     'A restarted server does not apply its log until after the election. ZooKeeper applies all of it at startup, including uncommitted transactions.',

@@ -34,7 +34,7 @@ export const table = translate<typeof zabStrings>('zab', {
     '节点收到较差的选票时会回复自己的选票，而且即使不断收到其他选票，也照常重发。ZooKeeper 不这样做，而是在每次连接建立时发送最新的选票。',
     '节点拒绝 Leader 的 epoch 后，会等一会儿再发送下一张选票。ZooKeeper 的 Follower 则立即发送。',
     '节点等待更优选票期间，如果新轮次的选票来自它推选的节点、它凑齐 Quorum 所需的节点，或者本轮尚未投票的节点，它仍会进入新轮次。在 ZooKeeper 中，只有更优的选票才会取消这段等待，其他选票则让它重新计时。',
-    '设置 cuts=reset 时，选票最优但只连得上少数节点的节点可能一再当选，即使其余节点本可以凑齐 Quorum。这种停滞尚未与 ZooKeeper 对照验证。',
+    '设置 cuts=reset 时，选票最优但只连得上少数节点的节点可能一再当选，即使其余节点本可以凑齐 Quorum。ZooKeeper 3.8.0 也会这样停滞。',
     '如果某个 Follower 的历史比新 Leader 的更新，Leader 会退位。ZooKeeper 只是断开与该 Follower 的连接。',
     'Follower 收到未知提案的 COMMIT 时会发起选举。在 ZooKeeper 中，它会记录警告或退出。',
     '重启的节点要到选举之后才应用日志。ZooKeeper 在启动时就应用全部日志，包括未提交的事务。',
