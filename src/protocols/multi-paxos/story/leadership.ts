@@ -4,6 +4,7 @@ import type { MultiPaxosStoryStrings } from '#protocols/multi-paxos/strings/en-s
 import { LASTING_TIMEOUTS } from '#protocols/shared/kit/story/lasting.ts';
 import { explained, explainedOnce } from '#protocols/shared/kit/story/notes.ts';
 import { adoptsHighest, notesOf, tallyOf, type LogLines } from './scene.ts';
+import { withUncounted } from './uncounted.ts';
 
 /** A run concludes once this many leaders in a row were preempted. */
 export const MOST_PREEMPTED = 3;
@@ -49,8 +50,10 @@ export function phase1Lines(strings: MultiPaxosStoryStrings): LogLines {
     leads: {
       name: names.elected,
       weight: 'result',
-      say: ({ promises }, group) =>
-        strings.leads(group.node, promises, notesOf(group, 'proposes'), adoptsHighest(group)),
+      say({ ballot, fromSlot, promises }, group) {
+        const text = strings.leads(group.node, promises, notesOf(group, 'proposes'), adoptsHighest(group));
+        return withUncounted(strings, group, { ballot, fromSlot, toSlot: null }, promises, text);
+      },
       why: () => strings.whyLeads,
       quorum: ({ promises, fromSlot }, group) => tallyOf(promises, fromSlot, group),
     },

@@ -1,7 +1,9 @@
 /** The lines of Multi-Paxos's story about phase 2, learning and reads. */
 import { joinSentences } from '#base/prose.ts';
+import { isPerSlot } from '#protocols/multi-paxos/node/settings.ts';
 import type { MultiPaxosStoryStrings } from '#protocols/multi-paxos/strings/en-story.ts';
 import { adoptsHighest, discardedWrites, notesOf, tallyOf, type LogLines, type LogScene } from './scene.ts';
+import { withUncounted } from './uncounted.ts';
 
 const byProposal = ({ ballot, slot }: { readonly ballot: number; readonly slot: number }) => [ballot, slot];
 
@@ -30,10 +32,15 @@ export function phase2Lines(strings: MultiPaxosStoryStrings): LogLines {
       weight: 'step',
       say(proposal, group) {
         const counted = group.also('promise-counted');
-        if (proposal.why !== 'adopted') return strings.proposes(group.node, proposal, counted !== undefined);
-        const { prepared } = group.state;
+        const { prepared, env } = group.state;
         const promises = counted?.promises ?? (prepared.length > 0 ? prepared : [group.node]);
-        return strings.adopts(group.node, proposal, promises, adoptsHighest(group));
+        const text =
+          proposal.why === 'adopted'
+            ? strings.adopts(group.node, proposal, promises, adoptsHighest(group))
+            : strings.proposes(group.node, proposal, counted !== undefined);
+        if (!isPerSlot(env)) return text;
+        const { ballot, slot } = proposal;
+        return withUncounted(strings, group, { ballot, fromSlot: slot, toSlot: slot }, promises, text);
       },
     },
     accepted: {

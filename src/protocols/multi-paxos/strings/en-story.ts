@@ -4,7 +4,7 @@ import { defineStrings } from '#model/language.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { commandText, does, nodeList, withSelf, shortList } from '#model/strings/en-phrases.ts';
 import { ballotLabel, type Ballot } from '#protocols/shared/ballots/node/ballot.ts';
-import { ballot, PHASE_NAMES, WHY_BALLOT } from '#protocols/shared/kit/strings/en-ballots.ts';
+import { ballot, didNotWait, PHASE_NAMES, WHY_BALLOT } from '#protocols/shared/kit/strings/en-ballots.ts';
 
 type Nodes = readonly NodeId[];
 type Filled = { readonly slot: number; readonly value: string };
@@ -84,6 +84,8 @@ const en = {
     `${does(nodes, 'rejects', 'reject')} ${ballot(number)}, because a leader’s lease may still be valid.`,
   waitsForLease: (nodes: Nodes) => `${does(nodes, 'times', 'time')} out, but must first let a leader’s lease expire.`,
   leads,
+  didNotWait: (node: NodeId, voters: Nodes, { slot, value }: Filled) =>
+    didNotWait(node, voters, `${content(value)} in slot ${slot}`),
   whyLeads: 'The promises cover all later slots too, so each new command needs only phase 2.',
   claimsLead: (node: NodeId, number: Ballot) =>
     `${node} times out and declares itself the leader with ${ballot(number)}. It still needs phase 1 for each slot.`,

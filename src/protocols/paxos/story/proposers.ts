@@ -3,6 +3,7 @@ import { joinSentences } from '#base/prose.ts';
 import type { NodeId } from '#model/protocol.ts';
 import type { Entry, Line } from '#model/story.ts';
 import type { PaxosStoryStrings, PrepareCause } from '#protocols/paxos/strings/en-story.ts';
+import { highestVote, recordOf, type PaxosObserved } from '#protocols/paxos/verify/observer.ts';
 import { isBallotInFlight, lacksQuorum, tallyOf, type PaxosLines, type PaxosScene } from './scene.ts';
 
 function causeOf(scene: PaxosScene): PrepareCause {
@@ -25,6 +26,29 @@ function afterPromise(strings: PaxosStoryStrings, scene: PaxosScene, text: strin
   const counted = scene.also('promise-counted');
   if (counted === undefined || counted.ballot === counted.own) return text;
   return joinSentences([strings.countsStalePromise(scene.node, counted.from, counted.ballot, counted.own), text]);
+}
+
+/** The highest vote in the promises that phase 1 ended without, if counting it would have changed the value. */
+function uncountedVote(scene: PaxosScene, ballot: number, counted: readonly NodeId[]) {
+  const sent = recordOf(scene.observed as PaxosObserved, ballot)?.promises ?? [];
+  const adopted = highestVote(sent.filter(({ node }) => counted.includes(node)));
+  const uncounted = sent.filter(({ node }) => !counted.includes(node));
+  const vote = highestVote(uncounted);
+  if (vote === null || vote.vVal === adopted?.vVal || vote.vBal <= (adopted?.vBal ?? -1)) return null;
+  const voters = uncounted.filter(({ vVal }) => vVal === vote.vVal).map(({ node }) => node);
+  return { voters: [...new Set(voters)].toSorted(), value: vote.vVal! };
+}
+
+/** An earlier round has told what the acceptors reported, so the proposer would otherwise seem to ignore a vote. */
+function withUncounted(
+  strings: PaxosStoryStrings,
+  scene: PaxosScene,
+  { ballot, promises }: { readonly ballot: number; readonly promises: readonly NodeId[] },
+  say: (omitsVote: boolean) => string,
+): string {
+  const vote = uncountedVote(scene, ballot, promises);
+  if (vote === null) return say(false);
+  return joinSentences([say(true), strings.didNotWait(scene.node, vote.voters, vote.value)]);
 }
 
 /** In correct Paxos, a ballot has only one value. */
@@ -62,13 +86,19 @@ export function prepareLines(strings: PaxosStoryStrings): PaxosLines {
     'nothing-to-propose': {
       name: names.nothingAccepted,
       weight: 'result',
-      say: ({ promises }, { node }) => strings.findsNothing(node, promises),
+      say: (params, group) =>
+        withUncounted(strings, group, params, () => strings.findsNothing(group.node, params.promises)),
       quorum: ({ promises }, group) => tallyOf(promises, 1, group),
     },
     'read-unfinished': {
       name: names.read,
       weight: 'result',
-      say: ({ client, value }, { node }) => strings.readsUnfinished(node, client, value),
+      say({ client, value, ballot }, group) {
+        const { promises } = group.also('promise-counted')!;
+        return withUncounted(strings, group, { ballot, promises }, () =>
+          strings.readsUnfinished(group.node, client, value),
+        );
+      },
     },
   };
 }
@@ -87,21 +117,23 @@ export function acceptLines(strings: PaxosStoryStrings): PaxosLines {
     'value-free': {
       ...accept,
       quorum,
-      say: ({ promises, value }, group) =>
-        afterPromise(strings, group, strings.proposesFreely(group.node, promises, value)),
+      say: ({ ballot, promises, value }, group) =>
+        withUncounted(strings, group, { ballot, promises }, (omitsVote) =>
+          afterPromise(strings, group, strings.proposesFreely(group.node, promises, value, omitsVote)),
+        ),
       why: () => strings.whyFree,
     },
     'value-forced': {
       ...accept,
       quorum,
-      say({ promises, vBal, value, own }, group) {
+      say({ ballot, promises, vBal, value, own }, group) {
         const vote = { ballot: vBal, value };
         const values = valuesReportedAt(vBal, group);
         const text =
           values.length > 1
             ? strings.breaksTie(group.node, promises, vote, values)
             : strings.adopts(group.node, promises, vote, own);
-        return afterPromise(strings, group, text);
+        return withUncounted(strings, group, { ballot, promises }, () => afterPromise(strings, group, text));
       },
       why: ({ from, value, vBal }, group) =>
         valuesReportedAt(vBal, group).length > 1 ? undefined : strings.whyAdopts(from, { ballot: vBal, value }),

@@ -6,7 +6,7 @@ import { does, nodeList, withSelf } from '#model/strings/en-phrases.ts';
 import type { Phase } from '#protocols/paxos/node/roles.ts';
 import type { Proposal, Value } from '#protocols/paxos/node/state.ts';
 import { ballotLabel, type Ballot } from '#protocols/shared/ballots/node/ballot.ts';
-import { ballot, PHASE_NAMES, WHY_BALLOT } from '#protocols/shared/kit/strings/en-ballots.ts';
+import { ballot, didNotWait, PHASE_NAMES, WHY_BALLOT } from '#protocols/shared/kit/strings/en-ballots.ts';
 
 type Nodes = readonly NodeId[];
 type Report = Proposal & { readonly by: NodeId };
@@ -92,8 +92,10 @@ const en = {
 
   countsStalePromise: (node: NodeId, from: NodeId, old: Ballot, own: Ballot) =>
     `With the rule off, ${node} counts ${from}’s promise for ${ballot(old)} towards ${ballotLabel(own)}.`,
-  proposesFreely: (node: NodeId, promises: Nodes, value: Value) =>
-    `${node} has ${promises.length === 1 ? 'a promise' : 'promises'} from ${withSelf(promises, node)}. No value was reported, so it proposes ${value}.`,
+  /** `omitsVote` is true if an acceptor outside this quorum has reported a value. */
+  proposesFreely: (node: NodeId, promises: Nodes, value: Value, omitsVote: boolean) =>
+    `${node} has ${promises.length === 1 ? 'a promise' : 'promises'} from ${withSelf(promises, node)}. ${omitsVote ? 'That quorum reports no value' : 'No value was reported'}, so it proposes ${value}.`,
+  didNotWait,
   whyFree: 'If no acceptor of a quorum has accepted anything, no lower ballot can have chosen a value.',
   /** `own` is the value of the proposer's client, if it has one. */
   adopts: (node: NodeId, promises: Nodes, { ballot: number, value }: Proposal, own: Value | null) =>

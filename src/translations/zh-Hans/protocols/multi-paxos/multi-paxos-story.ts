@@ -2,7 +2,7 @@ import type { NodeId } from '#model/protocol.ts';
 import { translate } from '#model/translation.ts';
 import type { multiPaxosStoryStrings } from '#protocols/multi-paxos/strings/en-story.ts';
 import { ballotLabel } from '#protocols/shared/ballots/node/ballot.ts';
-import { ballot, PHASE_NAMES, WHY_BALLOT } from '#translations/zh-Hans/protocols/shared/kit/zh-ballots.ts';
+import { ballot, didNotWait, PHASE_NAMES, WHY_BALLOT } from '#translations/zh-Hans/protocols/shared/kit/zh-ballots.ts';
 import { commandText, nodeList, withSelf, shortList } from '#translations/zh-Hans/zh-phrases.ts';
 import { list, zh } from '#translations/zh-Hans/zh-text.ts';
 
@@ -76,6 +76,7 @@ export const table = translate<typeof multiPaxosStoryStrings>('multiPaxosStory',
   honoursLease: (nodes, number) => zh`${nodeList(nodes)} 拒绝${ballot(number)}，因为 Leader 的租约可能仍然有效。`,
   waitsForLease: (nodes) => zh`${nodeList(nodes)} 超时，但必须先等 Leader 的租约过期。`,
   leads,
+  didNotWait: (node, voters, { slot, value }) => didNotWait(node, voters, zh`槽位 ${slot} 的 ${content(value)}`),
   whyLeads: '这些承诺也覆盖之后的所有槽位，所以每条新命令只需要第二阶段。',
   claimsLead: (node, number) => zh`${node} 超时，以${ballot(number)} 宣布自己为 Leader。每个槽位仍然需要第一阶段。`,
   yields: (node, by, wasLeading) =>

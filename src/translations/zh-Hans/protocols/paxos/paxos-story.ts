@@ -3,7 +3,7 @@ import { translate } from '#model/translation.ts';
 import type { Proposal, Value } from '#protocols/paxos/node/state.ts';
 import type { paxosStoryStrings, PrepareCause } from '#protocols/paxos/strings/en-story.ts';
 import { ballotLabel, type Ballot } from '#protocols/shared/ballots/node/ballot.ts';
-import { ballot, PHASE_NAMES, WHY_BALLOT } from '#translations/zh-Hans/protocols/shared/kit/zh-ballots.ts';
+import { ballot, didNotWait, PHASE_NAMES, WHY_BALLOT } from '#translations/zh-Hans/protocols/shared/kit/zh-ballots.ts';
 import { nodeList, withSelf } from '#translations/zh-Hans/zh-phrases.ts';
 import { quoteChinese, zh } from '#translations/zh-Hans/zh-text.ts';
 
@@ -77,8 +77,9 @@ export const table = translate<typeof paxosStoryStrings>('paxosStory', {
 
   countsStalePromise: (node, from, old, own) =>
     zh`由于规则已关闭，${node} 把 ${from} 对${ballot(old)} 的承诺算到了 ${ballotLabel(own)} 上。`,
-  proposesFreely: (node, promises, value) =>
-    zh`${node} 得到了 ${withSelf(promises, node)} 的承诺。承诺中没有报告任何值，于是它提议 ${quoteChinese(value)}。`,
+  proposesFreely: (node, promises, value, omitsVote) =>
+    zh`${node} 得到了 ${withSelf(promises, node)} 的承诺。${omitsVote ? '这个 Quorum ' : '承诺中'}没有报告任何值，于是它提议 ${quoteChinese(value)}。`,
+  didNotWait: (node, voters, value) => didNotWait(node, voters, quoteChinese(value)),
   whyFree: '如果一个 Quorum 中的 Acceptor 都没接受过任何值，更小的编号下就不可能有值已被选定。',
   adopts: (node, promises, { ballot: number, value }, own) =>
     zh`在 ${nodeList(promises)} 的承诺中，${quoteChinese(value)} 的编号最大（${ballotLabel(number)}），所以 ${node} 必须提议 ${quoteChinese(value)}${own === null || own === value ? '' : zh`，而不是 ${quoteChinese(own)}`}。`,

@@ -1,4 +1,7 @@
+import type { NodeId } from '#model/protocol.ts';
 import { ballotLabel, type Ballot } from '#protocols/shared/ballots/node/ballot.ts';
+import { nodeList } from '#translations/zh-Hans/zh-phrases.ts';
+import { zh } from '#translations/zh-Hans/zh-text.ts';
 
 export const ballot = (number: Ballot): string => `编号 ${ballotLabel(number)}`;
 
@@ -17,3 +20,7 @@ export const PHASE_NAMES = {
 
 export const WHY_BALLOT =
   '提案编号由一个数字和 Proposer 的名字组成，所以不同 Proposer 的编号不会相同。比较编号时先比数字，再比名字。';
+
+export function didNotWait(node: NodeId, voters: readonly NodeId[], vote: string): string {
+  return zh`${nodeList(voters)} 的承诺报告了 ${vote}，但 ${node} 已凑齐 Quorum，没有等它送达。`;
+}
