@@ -48,6 +48,23 @@ function readAll(file: number, admit: (bytes: number) => void): Uint8Array {
   }
 }
 
+/** Under `npm run`, one Ctrl-C arrives twice. A second one after this time ends the program at once. */
+const REPEATED_SIGNAL_MS = 1_000;
+
+function catchInterrupt(): AbortSignal {
+  const controller = new AbortController();
+  const interrupt = (): void => {
+    controller.abort();
+    setTimeout(() => process.off('SIGINT', interrupt), REPEATED_SIGNAL_MS).unref();
+  };
+  process.on('SIGINT', interrupt);
+  // A shell stops its script or loop only if the signal ends the program.
+  process.once('exit', (code) => {
+    if (code === EXIT.interrupted) process.off('SIGINT', interrupt).kill(process.pid, 'SIGINT');
+  });
+  return controller.signal;
+}
+
 function createEnvironment(isCheckout: boolean): Environment {
   // `npm run` starts in the project's root folder, but paths should be relative to the user's directory.
   const folder = isCheckout ? (process.env['INIT_CWD'] ?? '.') : '.';
@@ -67,6 +84,7 @@ function createEnvironment(isCheckout: boolean): Environment {
     }),
     publicUrl: process.env['LAB_PUBLIC_URL'],
     cores: availableParallelism(),
+    catchInterrupt,
     write: print,
     log: (line) => printError(`${line}\n`),
     ...(process.stderr.isTTY && { progress: (line: string | null) => printError(`\r\x1b[K${line ?? ''}`) }),

@@ -34,6 +34,7 @@ const EXIT_CODES = table(
     ['2', 'bad input; one line on stderr says what is wrong and where'],
     ['3', 'internal error or unwritable stdout'],
     ['4', 'undecided, for example because a limit was reached'],
+    ['130', 'interrupted by Ctrl-C; `fuzz` and `explore` first report what they have covered'],
   ],
 );
 

@@ -92,7 +92,7 @@ export function notGuaranteedOf(plugin: ProtocolPlugin, tally: Tally): FuzzResul
 }
 
 /**
- * Runs the given seeds for at most `minutes`. `spawn` returns a worker, or a substitute that shares the caller's
+ * Runs the given seeds for at most `minutes`, or until `signal` aborts. `spawn` returns a worker, or a substitute that shares the caller's
  * thread.
  */
 export function runFuzzer(
@@ -100,6 +100,7 @@ export function runFuzzer(
   workers: number,
   minutes: number,
   spawn: () => WorkerLike,
+  signal?: AbortSignal,
 ): Promise<FuzzProgress> {
   return new Promise((resolve) => {
     const pool = new FuzzPool(
@@ -113,17 +114,27 @@ export function runFuzzer(
       spawn,
     );
     const timer = minutes === Infinity ? undefined : setTimeout(() => pool.stop(), minutes * 60_000);
+    signal?.addEventListener('abort', () => pool.stop());
   });
 }
 
-/** A run in which a node threw an error is returned unchanged, because there is no property to preserve. */
-export function shrinkViolation(
+/**
+ * A run in which a node threw an error is returned unchanged, because there is no property to preserve. So is any run
+ * once `signal` aborts.
+ */
+export async function shrinkViolation(
   { trace, verdict: { property } }: FoundViolation,
   { protocol }: ProtocolPlugin,
   spawn: () => WorkerLike,
+  signal: AbortSignal = new AbortController().signal,
 ): Promise<Trace> {
-  if (property === NODE_THREW) return Promise.resolve(trace);
-  return shrinkInWorker({ protocol: protocol.name, trace, property }, () => {}, new AbortController().signal, spawn);
+  if (property === NODE_THREW) return trace;
+  try {
+    return await shrinkInWorker({ protocol: protocol.name, trace, property }, () => {}, signal, spawn);
+  } catch (error) {
+    if (signal.aborted) return trace;
+    throw error;
+  }
 }
 
 /**

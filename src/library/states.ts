@@ -46,10 +46,18 @@ export function withUnjudged<T>(
 }
 
 /** After a search has failed with this error, no property is known to hold. The failures that it found still count. */
-export function withSearchError<
-  T extends Pick<PropertyStates, 'properties'> & { readonly outcome?: PropertyStates['outcome'] | undefined },
->(states: T, error: string | null): T {
-  if (error === null) return states;
+export function withSearchError<T extends SearchStates>(states: T, error: string | null): T {
+  return error === null ? states : withoutVerdict(states, strings.searchFailed(error));
+}
+
+/** Nor does a search that was interrupted show that any property holds. */
+export function withInterruption<T extends SearchStates>(states: T, isInterrupted: boolean): T {
+  return isInterrupted ? withoutVerdict(states, strings.searchInterrupted) : states;
+}
+
+type SearchStates = Pick<PropertyStates, 'properties'> & { readonly outcome?: PropertyStates['outcome'] | undefined };
+
+function withoutVerdict<T extends SearchStates>(states: T, text: string): T {
   const properties = Object.fromEntries(
     Object.entries(states.properties).map(([name, state]) => [name, state === 'holds' ? 'not-checked' : state]),
   );
@@ -57,6 +65,6 @@ export function withSearchError<
   return {
     ...states,
     properties,
-    outcome: { state: 'not-checked', property: null, text: strings.searchFailed(error) },
+    outcome: { state: 'not-checked', property: null, text },
   };
 }

@@ -12,18 +12,21 @@ interface Surroundings {
   readonly publicUrl?: string;
   /** Makes printing fail, as on a full disk. */
   readonly full?: boolean;
+  /** Stands for Ctrl-C. */
+  readonly interrupt?: AbortSignal;
 }
 
 /** `line` holds the arguments. In a single string, put double quotes around any that contain spaces. */
 export async function commandLine(
   line: string | readonly string[],
-  { plugins = [], files = {}, folder = '.', full = false, publicUrl }: Surroundings = {},
+  { plugins = [], files = {}, folder = '.', full = false, publicUrl, interrupt }: Surroundings = {},
 ): Promise<{ readonly code: number; readonly out: string; readonly err: string }> {
   const [out, err]: [string[], string[]] = [[], []];
   const code = await lab(typeof line === 'string' ? splitArguments(line) : [...line], {
     plugins,
     folder,
     publicUrl,
+    ...(interrupt && { catchInterrupt: () => interrupt }),
     write(text) {
       if (full) throw new Error('no space left on device');
       out.push(text);

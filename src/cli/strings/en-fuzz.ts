@@ -12,6 +12,7 @@ export const fuzzEnglish = {
     `${name}${off.length === 0 ? '' : ` without ${off.join(', ')}`}: ${quantity(runs, 'run')}, ${quantity(events, 'event')}, ${hours.toFixed(1)} cluster-hours in ${seconds.toFixed(1)} s`,
   noVerdict: (why: string) => `${why}, so there is no verdict`,
   unfinished: 'the tests did not finish',
+  interrupted: 'the tests were interrupted',
   holds: 'no violation was found',
   guaranteesHold: 'no guaranteed property was violated',
   unguaranteedRuns: (failed: number, runs: number) =>
@@ -48,6 +49,7 @@ export const fuzzEnglish = {
     none: (refused: readonly { readonly file: string; readonly why: string }[]) =>
       `none of the files is a shard report: ${refused.map(({ file, why }) => `${file}: ${why}`).join('; ')}`,
     someRejected: 'not every file could be merged',
+    someInterrupted: 'a shard was interrupted',
     someMissing: 'not every shard has a report',
     withViolation: (why: string, property: string, seed: number) =>
       `${why} (it reports a violation of ${property} with seed ${seed})`,

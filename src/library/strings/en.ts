@@ -6,6 +6,7 @@ const ENDINGS = { ok: 'succeeds', fail: 'fails', unknown: 'ends with an unknown 
 
 export const en = {
   didYouMean: (name: string) => `did you mean ${name}?`,
+  searchInterrupted: 'The search was interrupted, so there is no verdict.',
   searchFailed: (why: string) => `The search failed: ${why}.`,
   nothingViolated: 'this run does not violate any property',
   attachedShrink:

@@ -12,7 +12,7 @@ import type { ExploreDocument } from '#cli/documents.ts';
 import { namesIn } from '#cli/state-lines.ts';
 import { exploredStates, variantNames } from '#library/explore.ts';
 import { linkOfFinding } from '#library/run.ts';
-import { withSearchError, withUnjudged } from '#library/states.ts';
+import { withInterruption, withSearchError, withUnjudged } from '#library/states.ts';
 import type { PropertyStates } from '#library/types.ts';
 import { cli, LANGUAGE } from '#cli/strings/strings.ts';
 
@@ -38,10 +38,9 @@ export async function exploreDocument(
   const sometimes = named(({ kind }) => kind === 'sometimes') ?? Object.keys(sightings);
   const nothing =
     plugin === null ? [] : always.filter((property) => cases[property] === undefined && !violated.has(property));
-  const states = withSearchError(
-    plugin === null || setup === null ? modelStates(result) : exploredStates(plugin, setup, result),
-    result.error,
-  );
+  const found = plugin === null || setup === null ? modelStates(result) : exploredStates(plugin, setup, result);
+  const states = withInterruption(withSearchError(found, result.error), end === 'stopped');
+  const hasVerdict = end !== 'failed' && end !== 'stopped';
   const isSymmetric = subject.type === 'plugin' && subject.symmetric;
   return {
     subject: name,
@@ -55,7 +54,7 @@ export async function exploreDocument(
     end,
     laws: withUnjudged(
       Object.fromEntries(
-        always.map((property) => [property, violated.get(property) ?? (end === 'failed' ? 'unjudged' : 'holds')]),
+        always.map((property) => [property, violated.get(property) ?? (hasVerdict ? 'holds' : 'unjudged')]),
       ),
       states,
     ),
@@ -140,8 +139,8 @@ export function exploreSummary(document: ExploreDocument, plugin: ProtocolPlugin
     answer,
     strings.figures(generated, depth, seconds, statesPerSecond, bytesPerState),
     ...stateLines(document, 'failed-not-guaranteed'),
-    // A search that stops at a violation or an error has not tried to cover anything else.
-    ...(violation !== null || document.end === 'failed'
+    // A search that stops at a violation, an error or Ctrl-C has not tried to cover anything else.
+    ...(violation !== null || document.end === 'failed' || document.end === 'stopped'
       ? []
       : plugin !== null && isOwnPlugin(plugin)
         ? ownCoverageLines(document, plugin)

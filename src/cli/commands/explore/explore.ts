@@ -123,7 +123,7 @@ export const explore = defineCommand({
           };
     if (subject.type === 'plugin' && flags.set !== undefined)
       warnOfUnworkableSettings(context, plugin!, subject.setup.scenario);
-    const result = await searched(subject, flags);
+    const result = await searched(subject, flags, context.catchInterrupt?.());
     if (result.error !== null) context.warn(result.error);
     const document = await exploreDocument(model ?? shortName(plugin!.protocol.name), plugin, subject, result, variant);
     const needsTiming = plugin !== null && isOwnPlugin(plugin) && !plugin.description.faults.includes('latency');
@@ -131,7 +131,9 @@ export const explore = defineCommand({
       context.warn(strings.untimed);
     if (flags.json === true) writeJson(context, document);
     else context.write(exploreSummary(document, plugin));
-    return result.end === 'failed' ? EXIT.failure : result.violations.length > 0 ? EXIT.broken : EXIT.ok;
+    if (result.end === 'failed') return EXIT.failure;
+    if (result.violations.length > 0) return EXIT.broken;
+    return result.end === 'stopped' ? EXIT.interrupted : EXIT.ok;
   },
 });
 
@@ -235,7 +237,7 @@ function commandsIn(plugin: ProtocolPlugin, text: string): readonly string[] {
 /** The default memory limit for all state tables, in MB. It is below Node's own default limit. */
 const MEMORY = 1_500;
 
-function searched(subject: Subject, flags: Flags): Promise<ExploreResult> {
+function searched(subject: Subject, flags: Flags, signal: AbortSignal | undefined): Promise<ExploreResult> {
   const order = flags.order?.toLowerCase() ?? 'breadth';
   if (order !== 'breadth' && order !== 'depth' && order !== 'random') throw new BadInput(strings.noOrder(order));
   const bounds: SearchBounds = {
@@ -251,7 +253,9 @@ function searched(subject: Subject, flags: Flags): Promise<ExploreResult> {
     seed: wholeNumber('--seed', flags.seed, 0) ?? 1,
     workers: wholeNumber('--workers', flags.workers, 1) ?? 1,
   };
-  return new Exploration(options, () => {}, explorerThread).result;
+  const exploration = new Exploration(options, () => {}, explorerThread);
+  signal?.addEventListener('abort', () => exploration.stop());
+  return exploration.result;
 }
 
 /** The default length of a random walk or a depth-first path. */

@@ -78,6 +78,8 @@ export const FuzzForm = v.object({
   failures: texts,
   /** Which seed could not be tested and why, or null. Documents of older releases lack it. */
   error: v.optional(v.nullable(v.string())),
+  /** Whether Ctrl-C ended the tests. */
+  interrupted: v.optional(v.boolean(), false),
 });
 
 export type FuzzDocument = Readonly<v.InferOutput<typeof FuzzForm>>;

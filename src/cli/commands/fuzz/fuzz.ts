@@ -11,6 +11,7 @@ import { fuzzedStates, notGuaranteedOf, runFuzzer, shrinkViolation } from '#libr
 import { knownRules } from '#library/input.ts';
 import { violationOf } from '#library/result.ts';
 import { linkOfFinding, replayRun } from '#library/run.ts';
+import { withInterruption } from '#library/states.ts';
 import { isShortName, shortName } from '#model/own-name.ts';
 import { countedNotes, type ProtocolPlugin } from '#model/plugin.ts';
 import { explainRefusal } from '#model/strings/strings.ts';
@@ -80,17 +81,23 @@ export const fuzz = defineCommand({
     // A single worker runs in this thread, so it can use any plugin that the caller supplies.
     const spawn =
       workers === 1 ? () => fuzzerInPlace(async () => plugin) : () => workerThread('hosts/fuzz/fuzz.worker.ts');
-    const progress = await runFuzzer(range, workers, minutes, spawn);
+    const signal = context.catchInterrupt?.();
+    const progress = await runFuzzer(range, workers, minutes, spawn, signal);
+    const interrupted = signal?.aborted === true;
     const { found, failures, error } = progress;
     for (const failure of error === null ? failures : [error]) context.warn(failure);
     if (progress.tally.runs > 0) warnOfLinesWithoutEffect(context, shape?.plan ?? [], progress.tally.planLines);
     const shrinks = flags['no-shrink'] !== true;
-    const small = found && (shrinks ? await shrinkViolation(found, plugin, spawn) : found.trace);
-    const document = await documentOf(plugin, range, shard, progress, small);
+    const small = found && (shrinks ? await shrinkViolation(found, plugin, spawn, signal) : found.trace);
+    const document = withInterruption(
+      { ...(await documentOf(plugin, range, shard, progress, small)), interrupted },
+      interrupted && error === null,
+    );
     if (flags.json === true) writeJson(context, document);
     else context.write(summary(plugin.strings[LANGUAGE].name, document));
     if (error !== null) return EXIT.failure;
-    return found === null ? EXIT.ok : EXIT.broken;
+    if (found !== null) return EXIT.broken;
+    return interrupted ? EXIT.interrupted : EXIT.ok;
   },
 });
 
@@ -169,7 +176,7 @@ async function documentOf(
   shard: Shard | null,
   progress: FuzzProgress,
   small: Trace | null,
-): Promise<FuzzDocument> {
+): Promise<Omit<FuzzDocument, 'interrupted'>> {
   const { tally, worked, fired, found, failures, error } = progress;
   const { properties, outcome } = fuzzedStates(plugin, progress);
   const notes = countedNotes(plugin);
@@ -230,7 +237,7 @@ function summary(name: string, document: FuzzDocument, gap: string | null = null
   const { notGuaranteed } = document;
   if (notGuaranteed.runs > 0)
     lines.push(strings.unguaranteedRuns(notGuaranteed.runs, runs), ...notGuaranteed.failures.map(strings.unguaranteed));
-  const obstacle = document.error ? strings.unfinished : gap;
+  const obstacle = document.error ? strings.unfinished : (gap ?? (document.interrupted ? strings.interrupted : null));
   if (violation === null && obstacle !== null) lines.push(strings.noVerdict(obstacle));
   else if (violation === null) {
     const unchecked = namesIn(document, 'not-checked');

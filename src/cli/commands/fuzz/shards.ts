@@ -91,9 +91,10 @@ export function merged(context: Context, files: readonly string[]): MergedDocume
 }
 
 /** Why a merge may have missed a violation, or null if it is complete. */
-export function gapIn({ shards: { missing, refused } }: MergedDocument): string | null {
+export function gapIn({ shards: { missing, refused }, interrupted }: MergedDocument): string | null {
   if (refused.length > 0) return strings.someRejected;
-  return missing.length > 0 ? strings.someMissing : null;
+  if (missing.length > 0) return strings.someMissing;
+  return interrupted ? strings.someInterrupted : null;
 }
 
 function withViolation(why: string, { violation }: FuzzDocument): string {
@@ -145,9 +146,9 @@ function difference(its: ShardDocument, wanted: ShardDocument): string {
   return strings.otherSeeds(its.shard, wanted.shard);
 }
 
-/** Orders two reports of the same shard: the earlier violation comes first, and then the one with more runs. */
+/** Orders two reports of the same shard: the earlier violation comes first, then a finished one, then the one with more runs. */
 function better(a: FuzzDocument, b: FuzzDocument): number {
-  return earlier(a, b) || b.runs - a.runs;
+  return earlier(a, b) || Number(a.interrupted) - Number(b.interrupted) || b.runs - a.runs;
 }
 
 function earlier(a: FuzzDocument, b: FuzzDocument): number {
@@ -173,6 +174,7 @@ function joined(documents: readonly ShardDocument[]): FuzzDocument {
     coverage: { fired: [...fired], never: first.coverage.never.filter((note) => !fired.has(note)) },
     failures: documents.flatMap(({ failures }) => failures),
     error,
+    interrupted: documents.some(({ interrupted }) => interrupted),
   };
 }
 
