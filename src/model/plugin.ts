@@ -8,7 +8,6 @@ import type { DiskModel } from './cause.ts';
 import type { Guides } from './guide.ts';
 import type { StageView } from './stage-view.ts';
 import type { Language, Localized } from './language.ts';
-import type { OlderChecks } from './older-checks.ts';
 import type { Presets } from './presets.ts';
 import type { LivePicture } from './live-picture.ts';
 import type { LoadForm } from './load-form.ts';
@@ -54,7 +53,6 @@ export interface ProtocolPlugin<S = unknown, M = unknown, D = unknown, G = unkno
   };
   readonly observer: Observer<S, M, D, G>;
   readonly properties: readonly Property<S, M, D, G>[];
-  readonly olderChecks?: OlderChecks<S, M, D, G>;
   /** The acknowledged writes that the observer knows to be lost, each with the reason. */
   lostWrites?(observed: G): readonly { readonly op: OpId; readonly why: Sentence }[];
   /** Why a server did nothing with the operator's command in this event, or null. `run` reports such plan lines. */

@@ -12,7 +12,6 @@ import { resultText } from '#model/result.ts';
 import { parse, print } from '#model/text.ts';
 import { linkId, type NodeRecord } from '#model/world.ts';
 import { goalTest, textOf } from './goals.ts';
-import { gradedState, violatesGuarantee } from './graded.ts';
 import { actionKind, actionsBetween, type CheckedRun } from './checked-run.ts';
 import { goalError } from './syntax/errors.ts';
 import { compares, listedActions, type Condition, type ConditionKind } from './syntax/forms.ts';
@@ -69,12 +68,12 @@ export const MEANINGS: { readonly [kind in ConditionKind]: Meaning } = {
   broken:
     ({ law: property }, run) =>
     (seq) =>
-      gradedState(run, seq).violated.some((verdict) => verdict.property === property),
+      run.checkStates[seq]!.violated.some((verdict) => verdict.property === property),
   seen:
     ({ law: property }, run) =>
     (seq) =>
-      gradedState(run, seq).sighted.some((verdict) => verdict.property === property),
-  calm: (_, run) => (seq) => gradedState(run, seq).violated.length === 0 && !violatesGuarantee(run, seq),
+      run.checkStates[seq]!.sighted.some((verdict) => verdict.property === property),
+  calm: (_, run) => (seq) => run.checkStates[seq]!.violated.length === 0 && run.promises[seq] === null,
   wrong:
     ({ op }, { monitors }) =>
     (seq) => {

@@ -7,7 +7,7 @@ import { multiPaxosGroupView, multiPaxosMessageLabel } from '#protocols/multi-pa
 import { multiPaxosGroupGlossary, multiPaxosGroupStrings } from '#protocols/multi-paxos/strings/group.ts';
 import { chubby } from './chubby.ts';
 import { chubbyChecker } from './verify/checker.ts';
-import { CHUBBY_PROPERTIES, OLDER_PROPERTIES } from './verify/properties.ts';
+import { CHUBBY_PROPERTIES } from './verify/properties.ts';
 import { CHUBBY_RULES } from './verify/rules.ts';
 import { CHUBBY_SCENARIOS } from './scenarios/scenarios.ts';
 import { commandText } from './node/database.ts';
@@ -21,7 +21,6 @@ export default lockPlugin({
   protocol: chubby,
   checker: chubbyChecker,
   properties: CHUBBY_PROPERTIES,
-  olderProperties: OLDER_PROPERTIES,
   rules: CHUBBY_RULES,
   notes: CHUBBY_NOTES,
   timers: [...MASTER_TIMERS, ...LIBRARY_TIMERS, ...RESOURCE_TIMERS],

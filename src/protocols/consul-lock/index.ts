@@ -4,7 +4,7 @@ import { lossBy } from '#protocols/shared/locks/verify/search.ts';
 import { raftLog } from '#protocols/shared/locks/raft-log.ts';
 import { consulLock } from './consul-lock.ts';
 import { consulChecker } from './verify/checker.ts';
-import { CONSUL_PROPERTIES, OLDER_PROPERTIES } from './verify/properties.ts';
+import { CONSUL_PROPERTIES } from './verify/properties.ts';
 import { CONSUL_RULES } from './verify/rules.ts';
 import { CONSUL_SCENARIOS } from './scenarios/scenarios.ts';
 import { CONSUL_NOTES } from './node/notes.ts';
@@ -19,7 +19,6 @@ export default lockPlugin({
   commands: consulCommands,
   checker: consulChecker,
   properties: CONSUL_PROPERTIES,
-  olderProperties: OLDER_PROPERTIES,
   rules: CONSUL_RULES,
   notes: CONSUL_NOTES,
   timers: CONSUL_TIMERS,

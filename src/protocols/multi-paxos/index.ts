@@ -20,7 +20,6 @@ import { MULTI_PAXOS_TIMERS } from './node/state.ts';
 import { multiPaxosActions } from './view/actions.ts';
 import { multiPaxosReport, multiPaxosView } from './view/view.ts';
 import { multiPaxosStrings } from './strings/en.ts';
-import { olderChecks } from './verify/older-checks.ts';
 
 export default definePlugin({
   protocol: multiPaxos,
@@ -35,7 +34,6 @@ export default definePlugin({
   },
   observer: paxosObserver,
   properties: MULTI_PAXOS_PROPERTIES,
-  olderChecks,
   assumptions: [sameInitialMembers(multiPaxos, ({ snapshot }) => snapshot.configs[0]!.members)],
   diskModel: multiPaxosDiskModel,
   keysAtRiskOfRepeat,

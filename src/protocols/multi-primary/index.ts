@@ -17,7 +17,6 @@ import { observer, type Observed } from './verify/observer.ts';
 import { ALL_PROPERTIES, RULES } from './verify/properties.ts';
 import { search } from './verify/search.ts';
 import { multiPrimaryView, report } from './view/view.ts';
-import { olderChecks } from './verify/older-checks.ts';
 
 export default definePlugin({
   protocol: multiPrimary,
@@ -25,7 +24,6 @@ export default definePlugin({
   notes: { ...NOTES, ...clientNotes({ source: SHAPIRO, rule: null }) },
   observer,
   properties: ALL_PROPERTIES,
-  olderChecks,
   lostWrites: ({ fates }: Observed) =>
     fates.lost.map((write) => ({
       op: write.op,

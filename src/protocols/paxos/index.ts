@@ -9,7 +9,7 @@ import { note, SERVER_NOTES } from './node/notes.ts';
 import { paxosCommands } from './text/commands.ts';
 import { paxosDiskModel } from './verify/disk-model.ts';
 import { paxosObserver } from './verify/observer.ts';
-import { olderDecidedInTime, PAXOS_PROPERTIES } from './verify/properties.ts';
+import { PAXOS_PROPERTIES } from './verify/properties.ts';
 import { PAXOS_SCENARIOS } from './scenarios/scenarios.ts';
 import { paxos } from './paxos.ts';
 import { PAXOS_RULES, paxosSearch } from './verify/rules.ts';
@@ -31,7 +31,6 @@ export default definePlugin({
   observer: paxosObserver,
   settingConditions,
   valuesInForce,
-  olderChecks: { partsOf: ({ name }) => (name === 'DecidedInTime' ? { check: olderDecidedInTime } : {}) },
   properties: PAXOS_PROPERTIES,
   rules: PAXOS_RULES,
   spec,

@@ -2,7 +2,6 @@
 import type { Protocol } from '#model/protocol.ts';
 import { clientCode } from '#protocols/shared/client/node/client.ts';
 import { commandReader } from '#protocols/shared/client/text/reader.ts';
-import { GRADING_CORRECTIONS } from '#protocols/shared/kit/node/corrections.ts';
 import { protocolOf } from '#protocols/shared/kit/protocol.ts';
 import { paxosSemantics } from './node/commands.ts';
 import { leads } from './node/leader.ts';
@@ -16,7 +15,7 @@ import { paxosError } from './strings/errors.ts';
 
 export const paxos: Protocol<State, Message, Durable> = protocolOf({
   name: 'paxos',
-  corrections: { ...GRADING_CORRECTIONS, ...PAXOS_CORRECTIONS },
+  corrections: PAXOS_CORRECTIONS,
   settings: PAXOS_SETTINGS,
   server: { boot: bootServer, step: stepServer, leads: (state) => (leads(state) ? state.ballot : null) },
   client: clientCode({ ...commandReader(paxosCommands), ...paxosSemantics }),

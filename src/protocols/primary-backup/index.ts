@@ -20,7 +20,6 @@ import { primaryBackupSearch } from './verify/search.ts';
 import { unworkableSettings, valuesInForce } from './verify/settings.ts';
 import { primaryBackupActions } from './view/actions.ts';
 import { primaryBackupReport, primaryBackupView } from './view/view.ts';
-import { olderChecks } from './verify/older-checks.ts';
 
 export default definePlugin({
   protocol: primaryBackup,
@@ -31,7 +30,6 @@ export default definePlugin({
   valuesInForce,
   observer,
   properties: PRIMARY_BACKUP_PROPERTIES,
-  olderChecks,
   lostWrites: ({ writes }) =>
     writes.lost.map((write) => ({
       op: write.op,

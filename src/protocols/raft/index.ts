@@ -24,7 +24,6 @@ import { raftReport } from './view/report.ts';
 import { raftSearch } from './verify/search.ts';
 import { unworkableSettings } from './verify/settings.ts';
 import { raftObserver } from './verify/timed-observer.ts';
-import { olderChecks } from './verify/older-checks.ts';
 
 export default definePlugin({
   protocol: raft,
@@ -55,7 +54,6 @@ export default definePlugin({
   },
   observer: raftObserver,
   properties: RAFT_PROPERTIES,
-  olderChecks,
   assumptions: [
     sameInitialMembers(raft, ({ snapshot }) => snapshot.config.voters),
     possibleStart(raft, findContradiction),

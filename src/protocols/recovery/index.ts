@@ -16,7 +16,6 @@ import { RECOVERY_PROPERTIES, RECOVERY_RULES, recoverySearch } from './verify/pr
 import { recoveryActions } from './view/actions.ts';
 import { lostWrites, measure, recoveryReport } from './view/measurements.ts';
 import { recoveryView } from './view/view.ts';
-import { withoutResponses } from '#protocols/shared/kit/verify/older-checks.ts';
 
 export default definePlugin({
   protocol: recovery,
@@ -24,10 +23,6 @@ export default definePlugin({
   notes: { ...RECOVERY_NOTES, ...clientNotes({ source: SOURCES.recovering, rule: null }) },
   observer: recoveryObserver,
   properties: RECOVERY_PROPERTIES,
-  olderChecks: {
-    missed: { AcknowledgedWritesSurvive: ({ cause }) => cause === 'not-replayed' },
-    partsOf: (property) => (property.name === 'RestoredStateExisted' ? withoutResponses(property) : {}),
-  },
   rules: RECOVERY_RULES,
   // A recovery takes the database back in time on purpose, so clients are guaranteed no consistency model.
   spec: null,

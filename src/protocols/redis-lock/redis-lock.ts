@@ -4,13 +4,12 @@ import { REDIS_CORRECTIONS } from '#protocols/shared/redis/node/corrections.ts';
 import { redisLibrary } from '#protocols/shared/redis/node/library.ts';
 import { PROTECTIONS } from '#protocols/shared/redis/node/settings.ts';
 import { IN_ORDER } from '#protocols/shared/redis/node/state.ts';
-import { GRADING_CORRECTIONS } from '#protocols/shared/kit/node/corrections.ts';
 import { server } from './node/server.ts';
 import { SETTINGS, type RedisLockTypes } from './node/state.ts';
 
 export const redisLock = lockProtocol<RedisLockTypes>({
   name: 'redis-lock',
-  corrections: { ...GRADING_CORRECTIONS, ...REDIS_CORRECTIONS },
+  corrections: REDIS_CORRECTIONS,
   settings: SETTINGS,
   protections: PROTECTIONS,
   server,

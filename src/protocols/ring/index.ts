@@ -24,7 +24,6 @@ import { ringFounders } from './scenarios/founders.ts';
 import { ringView } from './view/view.ts';
 import { ringStrings } from './strings/en.ts';
 import { settingConditions, unworkableSettings, valuesInForce } from './verify/settings.ts';
-import { olderChecks } from './verify/older-checks.ts';
 
 export default definePlugin({
   protocol: ring,
@@ -32,7 +31,6 @@ export default definePlugin({
   notes: { ...RING_NOTES, ...clientNotes({ source: 'Dynamo §6.4', rule: null }) },
   observer: ringObserver,
   properties: RING_PROPERTIES,
-  olderChecks,
   assumptions: [
     {
       ...sameInitialMembers(ring, (disk) => Object.keys(disk.ring)),

@@ -18,7 +18,6 @@ import { sharded } from './sharded.ts';
 import { SHARDED_TIMERS } from './node/state.ts';
 import { shardedView } from './view/view.ts';
 import { shardedStrings } from './strings/en.ts';
-import { olderChecks } from './verify/older-checks.ts';
 import { valuesInForce } from './verify/settings.ts';
 
 export default definePlugin({
@@ -28,7 +27,6 @@ export default definePlugin({
   observer: shardedObserver,
   valuesInForce,
   properties: SHARDED_PROPERTIES,
-  olderChecks,
   diskModel: shardedDiskModel,
   copies: groupCopies,
   rules: SHARDED_RULES,

@@ -15,7 +15,6 @@ import { SITE_TIMERS } from './node/state.ts';
 import { threePhaseActions } from './view/actions.ts';
 import { threePhaseReport, threePhaseView } from './view/view.ts';
 import { threePhaseStrings } from './strings/en.ts';
-import { olderChecks } from './verify/older-checks.ts';
 import { settingConditions, valuesInForce } from './verify/settings.ts';
 
 export default definePlugin({
@@ -26,7 +25,6 @@ export default definePlugin({
   settingConditions,
   valuesInForce,
   properties: THREE_PHASE_PROPERTIES,
-  olderChecks,
   rules: THREE_PHASE_RULES,
   spec: transactionSpec,
   actions: threePhaseActions,

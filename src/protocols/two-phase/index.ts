@@ -5,8 +5,8 @@ import { timersOf } from '#protocols/shared/kit/view/timers.ts';
 import { stringsAndViews } from '#protocols/shared/kit/strings/protocol-strings.ts';
 import { transactionSpec } from '#protocols/shared/transactions/node/operations.ts';
 import { twoPhaseCommands } from './text/commands.ts';
-import { hasUnreportedVote, twoPhaseObserver } from './verify/observer.ts';
-import { LOCAL_PROPERTIES, TWO_PHASE_PROPERTIES } from './verify/properties.ts';
+import { twoPhaseObserver } from './verify/observer.ts';
+import { TWO_PHASE_PROPERTIES } from './verify/properties.ts';
 import { TWO_PHASE_SCENARIOS } from './scenarios/scenarios.ts';
 import { TWO_PHASE_NOTES } from './node/notes.ts';
 import { TWO_PHASE_RULES, twoPhaseSearch } from './verify/rules.ts';
@@ -15,7 +15,6 @@ import { TIMERS } from './node/state.ts';
 import { twoPhaseActions } from './view/actions.ts';
 import { twoPhaseReport, twoPhaseView } from './view/view.ts';
 import { twoPhaseStrings } from './strings/en.ts';
-import { withOlderPremise } from '#protocols/shared/kit/verify/older-checks.ts';
 
 export default definePlugin({
   protocol: twoPhase,
@@ -23,23 +22,6 @@ export default definePlugin({
   notes: { ...TWO_PHASE_NOTES, ...clientNotes({ source: 'BHG §7.4', rule: null }) },
   observer: twoPhaseObserver,
   properties: TWO_PHASE_PROPERTIES,
-  olderChecks: {
-    missed: {
-      AnsweredOnce: (params) => !('first' in params),
-      DecidedOnce: (params) => 'voter' in params,
-      ForgetSafe: (params) => 'acceptor' in params,
-      Serializable: (_params, { guessedKeys }) => guessedKeys.length > 0,
-    },
-    partsOf: ({ name }) => (LOCAL_PROPERTIES.includes(name) ? { isBystander: () => false } : {}),
-    adjust(observed, before, moment) {
-      const transactions = observed.transactions.map((known) =>
-        known.presumed && hasUnreportedVote(before, known.tid, moment)
-          ? { ...known, outcome: null, presumed: false }
-          : known,
-      );
-      return withOlderPremise(100, 2)({ ...observed, transactions }, before, moment);
-    },
-  },
   settingConditions: { acceptors: ({ paxosCommit }) => paxosCommit === true },
   rules: TWO_PHASE_RULES,
   spec: transactionSpec,

@@ -5,14 +5,13 @@
 import { expect, test } from 'vitest';
 import { withUncorrected } from '#model/corrections.ts';
 import { plugins } from '#protocols/index.ts';
-import { GRADING_CORRECTIONS } from '#protocols/shared/kit/node/corrections.ts';
 import { sample } from '#testing/sample.ts';
 import { openSaved, replaySaved } from './replayed.ts';
 import { savedIn, type Saved } from './saved.ts';
 
 const subjects = await Promise.all(plugins.map(({ load }) => load()));
 const names = new Set(subjects.flatMap(({ protocol }) => Object.keys(protocol.corrections ?? {})));
-const corrections = [...names].filter((name) => !(name in GRADING_CORRECTIONS));
+const corrections = [...names];
 const frozen = savedIn('corrections.txt');
 
 const runsOf = (correction: string) => frozen.filter(({ name }) => name.split('/')[1] === correction);

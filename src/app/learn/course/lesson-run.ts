@@ -1,6 +1,5 @@
 /** Checks how a run from a link relates to a lesson. */
 import { runToEnd } from '#base/run-to-end.ts';
-import { gradedState } from '#checks/goals/graded.ts';
 import type { Task } from '#model/guide.ts';
 import type { Scenario } from '#model/trace.ts';
 import type { Branch } from '#app/run/branch.ts';
@@ -29,8 +28,7 @@ export function reachesEnd(lesson: PreparedLesson, branch: Branch): boolean {
   if (!isBegunBy(lesson, guide.tasks[last], branch.scenario)) return false;
   const stops = [guide, ...guide.tasks].slice(last + 1).flatMap((part) => part.stops);
   const { now, seq: length } = branch.moments.at(-1)!.world;
-  const checkStates = branch.moments.map((_, seq) => gradedState(branch, seq));
-  const { arrivals } = runToEnd(lookAhead({ ...branch, checkStates }, 0, { stops, next: 0 }, now));
+  const { arrivals } = runToEnd(lookAhead(branch, 0, { stops, next: 0 }, now));
   return arrivals.some(({ index, seq }) => index === stops.length - 1 && seq <= length);
 }
 

@@ -273,13 +273,3 @@ function hasLostSession(client: NodeId, world: World, observed: Observed): boole
   const session = libraryOf(world, client)?.session ?? '';
   return !(session in observed.own.database.sessions) && latestDisturbance(observed, ['operator']) !== null;
 }
-
-/** In format 7, an operator's command excused the reads of every client. */
-export const OLDER_PROPERTIES = CHUBBY_PROPERTIES.filter(({ name }) => name === 'AccessChecked').map((property) => ({
-  ...property,
-  check(moment: Moment, was: World, observed: Observed) {
-    const params = property.check(moment, was, observed);
-    const denied = observed.own.expected.denied.find(({ client }) => client === params?.['client']);
-    return denied?.command.op === 'get' && latestDisturbance(observed, ['operator']) !== null ? null : params;
-  },
-}));

@@ -128,9 +128,3 @@ export const CONSUL_PROPERTIES = propertiesFromTable(PROPERTIES, {
   },
 });
 export type PropertyParams = PropertyParamsOf<typeof PROPERTIES>;
-
-/** In format 7, any change of leader excused a short lock-delay. */
-export const OLDER_PROPERTIES = CONSUL_PROPERTIES.filter(({ name }) => name === 'DelayHeld').map((property) => ({
-  ...property,
-  exemption: afterLeaderChange,
-}));

@@ -139,13 +139,13 @@ function longestPauses(env: Env, { ballot, defeats }: Wait): Millis {
   return pauses;
 }
 
-export function findOverdueProposer(world: PaxosWorld, { health, waiting }: Liveness, allowsPauses = true) {
+export function findOverdueProposer(world: PaxosWorld, { health, waiting }: Liveness) {
   for (const node in waiting) {
     const wait = waiting[node]!;
     const { env, ballot } = memoryOf(world.nodes[node])!;
     const since = world.now - Math.max(wait.since, health.since);
     const limit = TRIES * (numberSetting(env, 'phaseTimeout') + numberSetting(env, 'backoff'));
-    if (since > limit && since > limit + (allowsPauses ? health.drift * longestPauses(env, wait) : 0))
+    if (since > limit && since > limit + health.drift * longestPauses(env, wait))
       return { node, since, ballot, rounds: roundOf(ballot) - roundOf(wait.ballot) };
   }
   return null;

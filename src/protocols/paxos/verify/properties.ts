@@ -26,11 +26,6 @@ const onProposal = propertiesOn((moment) => claimed(moment, 'proposes'));
 const onAnswer = propertiesOn(responsesIn);
 const onEffect = propertiesOn(({ effects }) => effects);
 
-/** Before format 8, the deadline did not allow for pauses. */
-export function olderDecidedInTime({ world }: { world: PaxosWorld }, _was: PaxosWorld, observed: PaxosObserved) {
-  return findOverdueProposer(world, observed.liveness, false);
-}
-
 const PROPERTIES = {
   /** All quorums vote for the same value, in whatever ballot. */
   Agreement: onVote.always('Paxos Made Simple §2.1; Consensus.tla, Agreement', ({ ballot, value }, _node, observed) => {

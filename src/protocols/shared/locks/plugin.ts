@@ -6,7 +6,6 @@ import type { RoundTable } from '#model/story.ts';
 import { inEachLanguage, type Language, type Localized } from '#model/language.ts';
 import { propertiesOfGroup } from '#protocols/shared/kit/verify/group.ts';
 import { withEvidence } from './verify/evidence.ts';
-import { olderPartsOf } from './verify/older-checks.ts';
 import { dependsOnDisk } from './verify/promises.ts';
 import { lockProperties, withAssumptions, type ServiceProperty } from './verify/properties.ts';
 import type { LockFailure, LockObserved, ServiceChecker } from './verify/observed.ts';
@@ -57,8 +56,6 @@ export interface ServiceParts<T extends ServiceTypes, O, W>
   readonly checker: ServiceChecker<T, O>;
   /** Properties in addition to the shared lock properties. */
   readonly properties: readonly ServiceProperty<T, O>[];
-  /** Those of `properties` that were different in format 7. */
-  readonly olderProperties?: readonly ServiceProperty<T, O>[];
   readonly assumptions?: readonly Assumption<StateOf<T>, MessageOf<T>, DiskOf<T>>[];
   readonly search: ServiceSearch;
   readonly strings: Localized<W>;
@@ -73,16 +70,11 @@ type OwnStrings = Omit<ProtocolStrings, 'epoch' | 'epochText'> & { lockServers?(
 export function lockPlugin<T extends ServiceTypes, O, W extends Pick<ProtocolStrings, 'name'>>(
   parts: ServiceParts<T, O, W>,
 ): ProtocolPlugin {
-  const {
-    checker,
-    view,
-    strings,
-    log,
-    report,
-    search,
-    olderProperties = [],
-    ...own
-  } = parts as unknown as ServiceParts<ServiceTypes, unknown, OwnStrings>;
+  const { checker, view, strings, log, report, search, ...own } = parts as unknown as ServiceParts<
+    ServiceTypes,
+    unknown,
+    OwnStrings
+  >;
   const { protocol } = own;
   const tokens = hasTokens(protocol.settings);
   const rules = [...own.rules, ...sharedRules(tokens)];
@@ -108,9 +100,6 @@ export function lockPlugin<T extends ServiceTypes, O, W extends Pick<ProtocolStr
       const observed = observer.initial(scenario);
       // The time of a hand-over is bounded only with all rules on.
       return scenario.off.length > 0 || checker.handOver(observed.cluster, observed) === Infinity;
-    },
-    olderChecks: {
-      partsOf: (property) => olderPartsOf(property, checker, rules, [...olderProperties, ...own.properties]),
     },
     diskModel: {
       ...(log && lockLogDiskModel(log)),

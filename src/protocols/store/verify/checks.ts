@@ -16,7 +16,6 @@ import { isRecovered } from './durability.ts';
 import type { AnswerParams, Answers } from './findings.ts';
 import type { LogChecker } from './log-checkers.ts';
 import { storeObserver, type Observed } from './observer.ts';
-import { olderChecks } from './older-checks.ts';
 import { STORE_RULES, storeProperties } from './properties.ts';
 import { storeSearch } from './search.ts';
 
@@ -24,7 +23,6 @@ type Plugin = ProtocolPlugin<State, Message, Durable, Observed>;
 type Checks =
   | 'observer'
   | 'properties'
-  | 'olderChecks'
   | 'rules'
   | 'lostWrites'
   | 'toleratesDiskLoss'
@@ -60,7 +58,6 @@ export function storeChecks(checker: LogChecker): Required<Pick<Plugin, Checks>>
   return {
     observer: storeObserver,
     properties: storeProperties(checker),
-    olderChecks,
     rules: STORE_RULES,
     lostWrites: ({ answers }) => lostWritesIn(answers.listed).filter(({ params }) => !isRecovered(answers, params)),
     toleratesDiskLoss: (server) => !KEEP_DATA.includes(roleOf(server)),

@@ -14,7 +14,7 @@ import { NO_RESPONSES, type Responses } from './responses.ts';
 const MOST_LISTED = 100_000;
 
 /** The property that each problem violates. */
-export const PROPERTY_OF = {
+const PROPERTY_OF = {
   'stale-read': 'NoStaleReads',
   'lost-write': 'AcknowledgedWritesSurvive',
   'lost-update': 'NoLostUpdates',

@@ -210,11 +210,7 @@ export function observeFacts(observed: TwoPhaseObserved, moment: TwoPhaseMoment)
 }
 
 /** Whether a server that is restarting may have crashed between logging its vote and reporting it. */
-export function hasUnreportedVote(
-  observed: TwoPhaseObserved,
-  tid: TransactionId,
-  { choice, node }: TwoPhaseMoment,
-): boolean {
+function hasUnreportedVote(observed: TwoPhaseObserved, tid: TransactionId, { choice, node }: TwoPhaseMoment): boolean {
   const known = transactionOf(observed, tid);
   return choice?.type === 'restart' && known?.outcome === null && known.votes[node!] === undefined;
 }

@@ -242,7 +242,7 @@ export type PropertyParams = PropertyParamsOf<typeof PROPERTIES>;
 export type TwoPhaseProperty = keyof PropertyParams;
 
 /** These concern only one server's memory, so no lost disk can explain their failure. */
-export const LOCAL_PROPERTIES: readonly string[] = ['AC3', 'InDoubtLocks'];
+const LOCAL_PROPERTIES: readonly string[] = ['AC3', 'InDoubtLocks'];
 
 export const TWO_PHASE_PROPERTIES = propertiesFromTable(PROPERTIES, CASES).map((property) =>
   LOCAL_PROPERTIES.includes(property.name) ? { ...property, isBystander: () => true } : property,

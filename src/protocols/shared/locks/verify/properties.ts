@@ -173,18 +173,6 @@ function obstacleIn({ cluster }: LockObserved): Exemption | null {
   return Number(diskLatency) > MOST_DISK_LATENCY_MS ? exemptionOf('slow-disks') : null;
 }
 
-/** In format 7, those settings did not excuse a late grant. */
-export function withoutObstacles(checker: ServiceChecker, property: ServiceProperty): Partial<ServiceProperty> {
-  if (property.name !== 'HandedOn') return {};
-  return {
-    exemption(params, observed, moment) {
-      const found = property.exemption!(params, observed, moment);
-      if (found?.kind !== obstacleIn(observed)?.kind) return found;
-      return excuseFor(checker, { property: 'HandedOn', params, observed, world: moment.world });
-    },
-  };
-}
-
 /** Without a lease no handover time is guaranteed, so waiting for a crashed holder is a failure but not a violation. */
 function withoutLease(property: ServiceProperty, checker: ServiceChecker): ServiceProperty {
   const noLease = (observed: LockObserved) =>
