@@ -55,6 +55,12 @@ export const OFF_FLAG = {
   about: 'switches a rule off (see: rules); repeatable',
 } as const satisfies Flag;
 
+export const ON_FLAG = {
+  value: 'RULE',
+  repeatable: true,
+  about: 'switches on a rule that is off in the scenario; repeatable',
+} as const satisfies Flag;
+
 export const SET_FLAG = {
   value: 'key=value',
   repeatable: true,

@@ -23,7 +23,7 @@ import { BadInput } from './bad-input.ts';
 import { LANGUAGE, strings, throwFirstLoadError, withSuggestion } from './input.ts';
 import type { MeasureOptions, MeasureResult } from './measure-types.ts';
 import { planWarningsOf } from './plan-warnings.ts';
-import { partsOf } from './preset-parts.ts';
+import { partsOf } from './scenario-parts.ts';
 import { statesOf } from './states.ts';
 
 export const DEFAULT_DURATION_MS: Millis = 20_000;

@@ -96,6 +96,8 @@ export interface Founders {
   listedIn(scenario: Scenario): readonly NodeId[];
   /** The settings that make the first `size` of these servers the members. */
   resize(config: Scenario['config'], servers: readonly NodeId[], size: number): Scenario['config'];
+  /** The number of servers that the scenario needs with these further settings, if they decide that. */
+  serversFor?(scenario: Scenario, settings: Scenario['config']): number | undefined;
   /** The settings that give the servers places that are easy to read, without changing what the plan does. */
   arrange?(scenario: Scenario): Scenario['config'];
   /** The server that takes each one's part after resizing, if the settings give out parts instead of naming servers. */

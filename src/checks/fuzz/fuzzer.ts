@@ -9,7 +9,6 @@ import { clockScheduler, permittedScript } from '#kernel/schedule.ts';
 import type { Audit } from '#model/audit.ts';
 import { FAULTS, isOwnPlugin } from '#model/own-tests.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
-import { baseForChanges } from '#model/scenario-preset.ts';
 import type { RandomTest, RandomTests } from '#model/random-test.ts';
 import type { Millis, RuleId } from '#model/protocol.ts';
 import { traceUntil, type Scenario, type Scripted, type Trace } from '#model/trace.ts';
@@ -53,9 +52,7 @@ export function runOf(
 ): RandomTest {
   if (shape !== undefined) return shaped(plugin, randomTests, shape)(seed, off);
   // Stories repeat what other scenarios cover, and leaving them out keeps every seed's run the same.
-  const scenarios = plugin.scenarios
-    .filter(({ breaksAssumption, isStory }) => !breaksAssumption && !isStory)
-    .map(baseForChanges);
+  const scenarios = plugin.scenarios.filter(({ breaksAssumption, isStory }) => !breaksAssumption && !isStory);
   if (off.length === 0 || scenarios.length === 0) return randomTests(seed, off);
   if (seed % 2 === 0) return randomTests(seed / 2, off);
   const odd = (seed + 1) / 2;

@@ -21,14 +21,14 @@ export function withoutNode(scenario: Scenario, gone: NodeId): Scenario {
   };
 }
 
-/** Removes the node from a setting that lists nodes, such as `n1,n2`. */
+/** Removes the node from a setting that lists nodes, such as `n1,n2` or `n1:0 n2:120`. */
 function unlisted(value: Plain, gone: NodeId): Plain {
-  return typeof value === 'string' && value.split(',').includes(gone)
-    ? value
-        .split(',')
-        .filter((id) => id !== gone)
-        .join()
-    : value;
+  if (typeof value !== 'string') return value;
+  const separator = value.includes(',') ? ',' : ' ';
+  return value
+    .split(separator)
+    .filter((entry) => entry.split(':')[0] !== gone)
+    .join(separator);
 }
 
 function derivedNodes({ protocol }: ProtocolPlugin, config: Scenario['config']): readonly NodeId[] {

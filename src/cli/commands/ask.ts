@@ -24,7 +24,7 @@ export const ask = defineCommand({
     scenario: {
       ...SETUP_FLAGS.scenario,
       about:
-        'works as in run, as do --servers, --clients, --seed, --events, --plan, --off, --set, --latency, --loss, --duplication and --reorder',
+        'works as in run, as do --servers, --clients, --seed, --events, --plan, --off, --on, --set, --latency, --loss, --duplication and --reorder',
     },
     until: {
       ...SETUP_FLAGS.until,

@@ -1,5 +1,5 @@
 /** The flags of a measured run. Commands spread them into their own, and load `run.ts` only when they measure. */
-import { JSON_FLAG, OFF_FLAG, SET_FLAG, type FlagTable, type FlagValues } from '#cli/flags.ts';
+import { JSON_FLAG, OFF_FLAG, ON_FLAG, SET_FLAG, type FlagTable, type FlagValues } from '#cli/flags.ts';
 import { PLAN_VALUE } from '#cli/inline-plan.ts';
 
 const LOAD_FLAGS = {
@@ -47,6 +47,7 @@ const LOAD_FLAGS = {
   },
   set: SET_FLAG,
   off: { value: OFF_FLAG.value, repeatable: true, about: OFF_FLAG.about },
+  on: ON_FLAG,
   latency: { value: '1-2ms', about: 'the latency of every link' },
   loss: { value: '1%', about: 'the percentage of messages that are lost' },
   workers: {

@@ -1,4 +1,4 @@
-import { formatNumber, joinList, plural } from '#base/english.ts';
+import { formatNumber, plural } from '#base/english.ts';
 
 const GIVE_ENDS = 'give only their ends, from the last entry that all servers share';
 
@@ -49,14 +49,10 @@ export const en = {
     "judge: the history must be a string; read a file with readFileSync(path, 'utf8'), or pass JSON.stringify(events)",
   unknownScenario: (name: string, known: readonly string[]) =>
     `unknown scenario '${name}'; use one of: ${known.join(', ')}`,
-  formerVersion: {
-    warning: (id: string, differences: readonly string[]) =>
-      `your changes apply to the former version of the scenario '${id}', which has ${joinList(differences)}; to change the version on the page, save it with run --save FILE and start from that file`,
-    servers: (former: number, current: number) => `${former} servers instead of ${current}`,
-    plan: 'another plan',
-    settings: (keys: readonly string[]) =>
-      `${plural(keys.length, 'another value', 'other values')} for ${keys.join(', ')}`,
-  },
+  tooFewForPlan: (count: number, kind: 'server' | 'client', own: number) =>
+    `the scenario’s plan is written for ${own} ${plural(own, kind, `${kind}s`)}, and some of its lines are impossible with ${count}; use more ${kind}s, or give a plan of your own`,
+  settingsAgainstPlan:
+    'the scenario’s plan acts on a server that its group does not have with these settings; change them, or give a plan of your own',
   unknownDesign: (name: string, known: readonly string[]) =>
     `unknown design '${name}'; use one of: ${known.join(', ')}`,
   noDesigns: (protocol: string) => `${protocol} has no ready-made designs`,

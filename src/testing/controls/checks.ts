@@ -159,7 +159,7 @@ async function findCommandLineProblem(lab: Lab, id: string, flags: readonly stri
   const { out, err } = await commandLine(line, { plugins });
   if (out === '') return `it refuses: ${err}`;
   const difference = findDifferenceFrom(lab, await decodeLink(plugins, (JSON.parse(out) as { link: string }).link));
-  return /former version of the scenario|has no effect with/.test(err) ? null : difference;
+  return err.includes('has no effect with') ? null : difference;
 }
 
 /** Presses Next round, and throws if a node or a view fails on the way. Returns false if no conclusion comes. */

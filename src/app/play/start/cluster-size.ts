@@ -15,12 +15,24 @@ export function foundersOf(plugin: ProtocolPlugin, scenario: Scenario): readonly
   return founders.length > 0 ? founders : servers;
 }
 
-/** The scenario with `size` members. Its spare servers follow them, as far as the limit allows. */
-export function withClusterSize(plugin: ProtocolPlugin, scenario: Scenario, size: number): Scenario {
+interface SizeOptions {
+  /** The number of servers, including the spare ones. */
+  readonly total?: number;
+  /** Settings that change at the same time. */
+  readonly settings?: Scenario['config'];
+}
+
+/** The scenario with `size` members. By default, its spare servers follow them, as far as the limit allows. */
+export function withClusterSize(
+  plugin: ProtocolPlugin,
+  scenario: Scenario,
+  size: number,
+  options: SizeOptions = {},
+): Scenario {
   const config = formerSettings(plugin, scenario.config);
-  if (config === scenario.config) return withMembers(plugin, scenario, size);
-  if (size === foundersOf(plugin, scenario).length) return scenario;
-  const former = withMembers(plugin, { ...scenario, config }, size);
+  if (config === scenario.config) return withMembers(plugin, scenario, size, options);
+  if (size === foundersOf(plugin, scenario).length && options.total === undefined) return scenario;
+  const former = withMembers(plugin, { ...scenario, config }, size, options);
   return { ...former, config: plugin.founders?.arrange?.({ ...former, plan: scenario.plan }) ?? former.config };
 }
 
@@ -29,14 +41,15 @@ export function listsMembers(plugin: ProtocolPlugin, scenario: Scenario): boolea
   return Boolean(plugin.founders?.listedIn({ ...scenario, config: formerSettings(plugin, scenario.config) }).length);
 }
 
-function withMembers(plugin: ProtocolPlugin, scenario: Scenario, size: number): Scenario {
+function withMembers(plugin: ProtocolPlugin, scenario: Scenario, size: number, options: SizeOptions): Scenario {
   const { config, disks } = scenario;
   if (!plugin.founders?.listedIn(scenario).length) return resized(plugin, scenario, size);
   const founders = foundersOf(plugin, scenario);
   const spares = scenario.servers.filter((id) => !founders.includes(id));
-  const servers = Array.from({ length: Math.min(size + spares.length, LIMITS.servers) }, (_, i) => `n${i + 1}`);
+  const { total = Math.min(size + spares.length, LIMITS.servers) } = options;
+  const servers = Array.from({ length: total }, (_, i) => `n${i + 1}`);
   const members = servers.slice(0, size);
-  const settings = plugin.founders.resize(config, servers, size);
+  const settings = plugin.founders.resize({ ...config, ...options.settings }, servers, size);
   const names =
     plugin.founders.rename?.(scenario, { servers, config: settings }) ??
     new Map([

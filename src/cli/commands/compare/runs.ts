@@ -11,7 +11,7 @@ import { replayInSlices } from '#app/run/replay-in-slices.ts';
 import { chosenSettings } from '#app/share/scenario.ts';
 import { rulesIn, settingsIn } from '#cli/arguments.ts';
 import { BadInput, pluginOf, type Context } from '#cli/command.ts';
-import { hideFlags, JSON_FLAG, OFF_FLAG, SET_FLAG, type FlagTable, type FlagValues } from '#cli/flags.ts';
+import { hideFlags, JSON_FLAG, OFF_FLAG, ON_FLAG, SET_FLAG, type FlagTable, type FlagValues } from '#cli/flags.ts';
 import { requireLoaded, isLink, openRun, openScenario, textOf, type Whole, sourcesOfRuns } from '#cli/input.ts';
 import {
   baseOf,
@@ -27,9 +27,10 @@ import { isCodeFile } from '#cli/own-file.ts';
 import { warnOfPlan } from '#cli/diagnosis.ts';
 import { cli, LANGUAGE } from '#cli/strings/strings.ts';
 import { badInputOf } from '#library/input.ts';
-import { partsOf } from '#library/preset-parts.ts';
+import { partsOf } from '#library/scenario-parts.ts';
 import { shortName } from '#model/own-name.ts';
 import type { Millis } from '#model/protocol.ts';
+import type { Scenario } from '#model/trace.ts';
 import { LIMITS } from '#model/world.ts';
 import { linkInWebPage } from '#app/share/web-page.ts';
 
@@ -46,6 +47,7 @@ export const COMPARE_FLAGS = {
     repeatable: true,
     about: 'switches a rule off in A, and also in B if B runs the same protocol',
   },
+  on: { ...ON_FLAG, about: 'switches on a rule that is off in the scenario, in both runs' },
   set: {
     value: 'key=value',
     repeatable: true,
@@ -87,12 +89,12 @@ async function newRuns(context: Context, flags: Flags, first?: string, second?: 
   const base = await baseOf(context, flags, first === undefined ? [] : [first]);
   if (second === undefined && !Object.keys(flags).some((flag) => flag.startsWith('b-')))
     throw new BadInput(cli.compare.noSecond);
-  const a = { plugin: base.plugin, scenario: scenarioOf(context, flags, { ...base, hasOtherChanges: true }) };
+  const a = { plugin: base.plugin, scenario: scenarioOf(context, flags, base) };
   const translated = forProtocol(a, second === undefined ? a.plugin : await pluginOf(context, second));
   const { name, limits = LIMITS, nodes } = translated.plugin.protocol;
   if (nodes === undefined && a.scenario.servers.length > limits.servers)
     throw new BadInput(cli.compare.tooManyServers(a.scenario.servers.length, shortName(name), limits.servers));
-  const b = changed(context, flags, translated);
+  const b = changed(context, flags, translated, base.builtIn !== undefined && translated.plugin === a.plugin);
   const why = startProblem(b);
   if (why !== null) throw new BadInput(problems.cannotStart(why.en));
   warnOfPlan(context, a.plugin, a.scenario);
@@ -113,22 +115,23 @@ async function newRuns(context: Context, flags: Flags, first?: string, second?: 
   };
 }
 
-/** Applies the --b-* options to run B. */
-function changed(context: Context, flags: Flags, { plugin, scenario }: Setup): Setup {
+/** Applies the --b-* options to run B. A built-in scenario gets the servers that they need, unless the user chose those. */
+function changed(context: Context, flags: Flags, { plugin, scenario }: Setup, isBuiltIn: boolean): Setup {
   const on = rulesIn(plugin, flags['b-on']);
   const notOff = on.find((rule) => !scenario.off.includes(rule));
   if (notOff !== undefined) throw new BadInput(cli.compare.notOff(notOff, scenario.off));
   const { settings } = plugin.protocol;
-  const parts = partsOf({
+  const start: Scenario = {
     ...scenario,
     // --set is applied again, because a value that is the default in A's protocol may not be the default in B's.
     config: { ...scenario.config, ...chosenSettings([], settings, settingsIn(settings, flags.set)) },
     plan: flags['b-plan'] === undefined ? scenario.plan : [],
     off: scenario.off.filter((rule) => !on.includes(rule)),
-  });
+  };
   const { 'b-off': off = [], 'b-set': set = [], 'b-plan': plan } = flags;
   const own = { off, set, ...(plan === undefined ? {} : { plan }) };
-  return { plugin, scenario: scenarioOf(context, own, { plugin, parts }) };
+  const base = { plugin, parts: partsOf(start), ...(isBuiltIn && flags.servers === undefined && { builtIn: start }) };
+  return { plugin, scenario: scenarioOf(context, own, base) };
 }
 
 async function savedRuns(context: Context, flags: Flags, first: string, second?: string): Promise<Runs> {

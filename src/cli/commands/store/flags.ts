@@ -24,6 +24,7 @@ export const STORE_FLAGS = {
   },
   seed: CLUSTER_FLAGS.seed,
   off: SHARED.off,
+  on: SHARED.on,
   clients: { value: 'N', about: 'the number of load generators, between which the users are divided (default: 1)' },
   ...NETWORK_FLAGS,
   latency: { ...SHARED.latency, about: 'the latency of every link (default: 1-2ms)' },

@@ -2,7 +2,7 @@
 import { assemble } from '#app/share/scenario.ts';
 import { hashOfText } from '#base/prng.ts';
 import { Rng } from '#base/rng.ts';
-import { partsOf } from '#library/preset-parts.ts';
+import { partsOf } from '#library/scenario-parts.ts';
 import { pluginFor, type ProtocolPlugin } from '#model/plugin.ts';
 import { print } from '#model/text.ts';
 import { ImpossibleAction, Trial, TrialFailure } from '#testing/availability/trial.ts';
