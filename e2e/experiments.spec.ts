@@ -48,7 +48,7 @@ test('two leaders take different writes, which can be shared and undone', async 
   await expect(lab.timeline.getByRole('img', { name: /c2/ })).toBeVisible();
   await lab.openTab('Clients');
   await expect(lab.details).toContainText('c2');
-  await expect(page).toHaveURL(new RegExp(`s=12\\..*&t=${await lab.seq()}\\b`));
+  await expect(page).toHaveURL(new RegExp(`s=\\d+\\..*&t=${await lab.seq()}\\b`));
   await elsewhere(browser, async (other) => {
     await other.open(new URL(page.url()).hash);
     await expect(other.page.getByRole('button', { name: /^client c2/ })).toBeVisible();

@@ -11,9 +11,13 @@ const LAB_BUG = 'a bug in an earlier version of the lab';
 const OFFER = 'To run the current code';
 const AT_FOLLOWER = ['0s fire n1 election', '100ms request c1>n2 put x 1'];
 
-function runFile(consensusLab: number, plan: string[]) {
-  const files = { 'a.json': JSON.stringify({ consensusLab, protocol: 'raft', servers: 3, plan }) };
-  return commandLine('run a.json --until 6s --json', { plugins, files });
+/** A recording that is long enough for the request to end. */
+function replayFile(consensusLab: number, plan: string[]) {
+  const settings = { giveUpAfter: 500 };
+  const files = {
+    'a.json': JSON.stringify({ consensusLab, protocol: 'raft', servers: 3, settings, plan, length: 120 }),
+  };
+  return commandLine('replay a.json --json', { plugins, files });
 }
 
 const outcomesIn = (out: string) => JSON.parse(out).operations.map(({ outcome }: { outcome: string }) => outcome);
@@ -26,30 +30,30 @@ describe('an old run that fails', () => {
   });
 
   test('a failed request only gets an offer of the current code', async () => {
-    const { out, err } = await runFile(7, AT_FOLLOWER);
+    const { out, err } = await replayFile(7, AT_FOLLOWER);
     expect(outcomesIn(out)).toEqual(['fail']);
-    for (const text of [OFFER, 'set "consensusLab" to']) expect(err).toContain(text);
+    expect(err).toContain(OFFER);
     expect(err).not.toContain(LAB_BUG);
-    const raised = await runFile(NEWEST_FORMAT, AT_FOLLOWER);
+    const raised = await replayFile(NEWEST_FORMAT, AT_FOLLOWER);
     expect([outcomesIn(raised.out), raised.err]).toEqual([['ok'], '']);
   });
 
   test('a link replays as it was saved, and the suggested command shows the corrected run', async () => {
-    const { link } = JSON.parse((await runFile(7, AT_FOLLOWER)).out);
+    const { link } = JSON.parse((await replayFile(7, AT_FOLLOWER)).out);
     const { out, err } = await commandLine(['replay', link, '--json'], { plugins });
-    expect([link.slice(0, 5), outcomesIn(out)]).toEqual(['#s=7.', ['fail']]);
+    expect(outcomesIn(out)).toEqual(['fail']);
     const corrected = await commandLine(['replay', /replay '(.*)'/.exec(err)![1]!, '--json'], { plugins });
     expect([outcomesIn(corrected.out), corrected.err]).toEqual([['ok'], '']);
   });
 
   test('nothing is offered if the current code fails too', async () => {
-    const { out, err } = await runFile(7, [...AT_FOLLOWER, '90ms crash n1,n3']);
+    const { out, err } = await replayFile(7, [...AT_FOLLOWER, '90ms crash n1,n3']);
     expect(outcomesIn(out)).toEqual(['fail']);
     expect(err).not.toContain(OFFER);
   });
 
   test('a trace that an earlier release of the library returned replays without the corrections', async () => {
-    const { trace } = await replay(JSON.parse((await runFile(8, AT_FOLLOWER)).out).link);
+    const { trace } = await replay(JSON.parse((await replayFile(8, AT_FOLLOWER)).out).link);
     const { format: _, ...unmarked } = trace;
     expect((await replay(JSON.parse(JSON.stringify(trace)))).operations[0]!.outcome).toBe('ok');
     expect((await replay(unmarked)).operations[0]!.outcome).not.toBe('ok');

@@ -8,7 +8,11 @@ import {
 import { findUnworkableSettings } from '#app/play/diagnosis/unworkable-settings.ts';
 import { planWarningStrings } from '#app/play/plan-warnings/strings/en.ts';
 import { encodeLink } from '#app/share/codec.ts';
+import type { FormerCode } from '#app/share/current-code.ts';
+import { comparingWithFormerCode } from '#app/share/same-events.ts';
 import type { Shared } from '#app/share/shared.ts';
+import { shareStrings } from '#app/share/strings/strings.ts';
+import { runToEnd } from '#base/run-to-end.ts';
 import { rehearsePlan } from '#checks/rehearse-plan.ts';
 import { planWarningsOf } from '#library/plan-warnings.ts';
 import type { RunRecord } from '#library/record.ts';
@@ -62,6 +66,18 @@ export function warnOfIdleLines(
   const { idle, unreached } = rehearsePlan(plugin, scenario, end);
   for (const { line, why } of idle) context.warn(planWarningStrings[LANGUAGE].idle(line, why));
   if (unreached.length > 0) context.warn(cli.ignored.unreached(unreached));
+}
+
+/** Says so if the current code changes this run of a scenario file. */
+export function warnOfCorrectedRun(
+  context: Context,
+  { plugin, formerCode }: { readonly plugin: ProtocolPlugin; readonly formerCode?: FormerCode | undefined },
+  scenario: Scenario,
+  until: Millis,
+  events?: number,
+): void {
+  if (formerCode !== undefined && runToEnd(comparingWithFormerCode(plugin, formerCode, scenario, until, events)))
+    context.warn(shareStrings[LANGUAGE].oldFormat.corrected(formerCode.format));
 }
 
 /** `record` holds the results of `shared`, which is replayed again only if something failed. */

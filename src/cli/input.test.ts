@@ -117,15 +117,15 @@ describe('scenario files', () => {
   const warning = async (text: string): Promise<string> =>
     (await call('run raft --scenario a.txt --until 5ms', text)).err;
 
-  test('the warning about an old format lists every omitted rule and setting, and says how to upgrade', async () => {
+  test('the warning about an old format lists the old defaults that it keeps, and says how to upgrade', async () => {
     const err = await warning(file(1));
-    const rules = raft.rules.filter(({ since = 1 }) => since > 1).map(({ id }) => id);
     const settings = raft.protocol.settings
       .filter(({ later, value }) => later !== undefined && later.before !== value)
       .map(({ key }) => key);
-    expect(rules).toContain('stickiness-across-terms');
-    for (const name of [...rules, ...settings, `set "consensusLab" to ${NEWEST_FORMAT}`]) expect(err).toContain(name);
-    expect(await warning(file(1, { off: [rules[0]] }))).not.toContain(rules[0]);
+    expect(settings).toContain('strictPreVote');
+    for (const name of [...settings, `set "consensusLab" to ${NEWEST_FORMAT}`]) expect(err).toContain(name);
+    expect(err).not.toContain('Rules that are off');
+    expect(await warning(file(1, { settings: { strictPreVote: false } }))).not.toContain('strictPreVote');
     expect(await warning(file(NEWEST_FORMAT))).toBe('');
   });
 

@@ -73,10 +73,10 @@ test(
   },
 );
 
-test('in an older file, servers still vote before a crash at 0 ms', { tags: 'slow' }, async () => {
+test('an older file also keeps the servers that crash at 0 ms from voting', { tags: 'slow' }, async () => {
   const { out } = await run({ consensusLab: 5, protocol: 'zab', servers: 5, seed: 7, plan: IN_TURN }, '--rounds');
-  expect(out).toContain('n4 has a quorum of votes');
-  expect(out).toMatch(/n1 switches its vote to n5/);
+  expect(out).toContain('n3 has a quorum of votes');
+  expect(out).not.toMatch(/n1 switches its vote to n5/);
 });
 
 test('an unknown stopped server is refused', async () => {

@@ -72,7 +72,7 @@ function resultOf(plugin: ProtocolPlugin, setup: Setup, found: ExploreResult): R
     reason: first !== undefined ? 'violation' : complete ? 'passed' : 'limit',
     violation: first === undefined ? null : violationOf(plugin, proof?.verdict ?? first),
     steps: proof === null ? [] : stepsOf(plugin.protocol, proof.trace, Infinity, Infinity),
-    trace: proof && withFormat(plugin, proof.trace),
+    trace: proof && withFormat(proof.trace),
     examined: distinct,
     complete,
     ...states,

@@ -11,7 +11,7 @@ import type { Protocol } from '#model/protocol.ts';
 import { print } from '#model/text.ts';
 import type { Planned, Trace } from '#model/trace.ts';
 import { wasPlanned, type World } from '#model/world.ts';
-import { formatOfSettings } from '#app/share/format.ts';
+import { NEWEST_FORMAT } from '#app/share/format.ts';
 import { LANGUAGE } from './input.ts';
 import type { Result } from './types.ts';
 
@@ -77,13 +77,7 @@ export function propertiesOf(
   return { ...known, ...more, ...Object.fromEntries(violated.map((name) => [name, 'broken'] as const)) };
 }
 
-/** Release 1.10.0 gave every trace this format. */
-const USUAL_TRACE_FORMAT = 13;
-
-/**
- * Users may store a result's trace, so it says which corrections existed when it was made. It has a newer format only if
- * it needs one, so that an older release can still read it.
- */
-export function withFormat(plugin: ProtocolPlugin, trace: Trace): Trace & { readonly format: number } {
-  return { ...trace, format: Math.max(USUAL_TRACE_FORMAT, formatOfSettings(plugin, trace.scenario)) };
+/** Users may store a result's trace, so it says which corrections existed when it was made. */
+export function withFormat(trace: Trace): Trace & { readonly format: number } {
+  return { ...trace, format: NEWEST_FORMAT };
 }

@@ -100,6 +100,6 @@ async function reportOf(result: TestResult, load: () => Promise<OwnPlugin>): Pro
     hint: hintText(hint, failure, LANGUAGE),
     warning,
     link,
-    trace: trace && withFormat(plugin, trace),
+    trace: trace && withFormat(trace),
   };
 }

@@ -6,8 +6,9 @@ import { gossipPlugin, gossipSource } from '#testing/gossip-plugin.ts';
 import { runManually, shared } from '#testing/shared-gossip.ts';
 import { decodeLink, encodeLink } from './codec.ts';
 import { readFile, writeFile } from './file.ts';
-import { asOfFormatOf, formatOfSettings, withRulesOff } from './format.ts';
+import { asOfFormatOf, NEWEST_FORMAT } from './format.ts';
 import { assemble } from './scenario.ts';
+import type { Shared } from './shared.ts';
 
 const corrected: ProtocolPlugin = {
   ...gossipPlugin,
@@ -28,47 +29,52 @@ const inScenario = (change: object) => ({
   trace: { ...run.trace, scenario: { ...run.trace.scenario, ...change } },
 });
 
-test('a format 1 link or file replays without later fixes and is written back unchanged', async () => {
-  const { fragment } = await encodeLink(gossipPlugin, run);
-  const file = writeFile(gossipPlugin, run);
-  expect([fragment, file]).toEqual([expect.stringMatching(/^s=1\./), expect.stringContaining('"consensusLab": 1')]);
-  for (const opened of [await decodeLink(sources, fragment), await readFile(sources, file)]) {
-    expect(opened).toMatchObject({ loadError: null });
-    expect(opened.shared!.trace.scenario).toMatchObject({ off: ['correction'], config: { patience: 0 } });
-    expect((await encodeLink(corrected, opened.shared!)).fragment).toBe(fragment);
-    expect(writeFile(corrected, opened.shared!)).toBe(file);
-  }
+const NEWEST = `s=${NEWEST_FORMAT}.`;
+
+/** The gossip protocol has no later fixes, so only the number differs from what the first release wrote. */
+async function inFirstFormat(saved: Shared) {
+  const { fragment } = await encodeLink(gossipPlugin, saved);
+  const file = JSON.stringify({ ...JSON.parse(writeFile(gossipPlugin, saved)), consensusLab: 1 });
+  return { link: fragment.replace(NEWEST, 's=1.'), file };
+}
+
+test('a run of format 1 lacks later fixes, also when it is shared again in the newest format', async () => {
+  const { link, file } = await inFirstFormat(run);
+  const { shared: old } = await decodeLink(sources, link);
+  const [newLink, newFile] = [(await encodeLink(corrected, old!)).fragment, writeFile(corrected, old!)];
+  expect(newLink).toContain(NEWEST);
+  expect(JSON.parse(newFile)).toMatchObject({ consensusLab: NEWEST_FORMAT, off: ['correction'] });
+  const links = [link, newLink].map((one) => decodeLink(sources, one));
+  for (const opened of await Promise.all([...links, ...[file, newFile].map((one) => readFile(sources, one))]))
+    expect(opened).toMatchObject({
+      loadError: null,
+      shared: { trace: { scenario: { off: ['correction'], config: { patience: 0 } } } },
+      omittedFixes: {
+        fileFormat: null,
+        rules: ['correction'],
+        settings: [{ key: 'patience', value: 0, current: 200 }],
+      },
+    });
 });
 
 test.each([
-  ['with it', { off: [], config: { ...run.trace.scenario.config, patience: 200 } }, 2],
-  ['with its rule alone', { off: [], config: { ...run.trace.scenario.config, patience: 0 } }, 2],
-  ['with its setting alone', { off: ['correction'], config: { ...run.trace.scenario.config, patience: 70 } }, 2],
-  ['without it', { off: ['correction'], config: { ...run.trace.scenario.config, patience: 0 } }, 1],
-])('a run %s survives a round trip', async (_, change, format) => {
+  ['with it', { off: [], config: { ...run.trace.scenario.config, patience: 200 } }],
+  ['with its rule alone', { off: [], config: { ...run.trace.scenario.config, patience: 0 } }],
+  ['with its setting alone', { off: ['correction'], config: { ...run.trace.scenario.config, patience: 70 } }],
+  ['without it', { off: ['correction'], config: { ...run.trace.scenario.config, patience: 0 } }],
+])('a run %s survives a round trip', async (_, change) => {
   const saved = inScenario(change);
   const { fragment } = await encodeLink(corrected, saved);
-  expect(fragment).toMatch(new RegExp(`^s=${format}\\.`));
+  expect(fragment).toContain(NEWEST);
   expect((await decodeLink(sources, fragment)).shared!.trace).toEqual(saved.trace);
   expect((await readFile(sources, writeFile(corrected, saved))).shared!.trace).toEqual(saved.trace);
 });
 
-test('a fix that the user switched off keeps its format in a copy, a link and a file', async () => {
-  const old = assemble(corrected, {}, 1).scenario;
-  const chosen = withRulesOff(corrected, withRulesOff(corrected, old, []), old.off);
-  expect([old, chosen, structuredClone(chosen)].map((one) => formatOfSettings(corrected, one))).toEqual([1, 2, 2]);
-  const saved = { trace: traceUntil(chosen, [], 0), position: 0, checksum: null };
-  const { fragment } = await encodeLink(corrected, saved);
-  for (const opened of [await decodeLink(sources, fragment), await readFile(sources, writeFile(corrected, saved))])
-    expect((await encodeLink(corrected, opened.shared!)).fragment).toBe(fragment);
-  expect(assemble(corrected, { off: ['correction'] }).scenario).not.toHaveProperty('chosenRules');
-});
-
 test('the note on a link never suggests editing a file, even if the run has no events', async () => {
   const empty = { ...run, trace: { ...run.trace, script: [], length: 0 }, position: 0 };
-  const { fragment } = await encodeLink(gossipPlugin, empty);
-  expect(await decodeLink(sources, fragment)).toMatchObject({ omittedFixes: { isScenario: false } });
-  expect(await readFile(sources, writeFile(gossipPlugin, empty))).toMatchObject({ omittedFixes: { isScenario: true } });
+  const { link, file } = await inFirstFormat(empty);
+  expect(await decodeLink(sources, link)).toMatchObject({ omittedFixes: { fileFormat: null } });
+  expect(await readFile(sources, file)).toMatchObject({ omittedFixes: { fileFormat: 1 } });
 });
 
 test('a new run includes the fix', () => {
@@ -87,13 +93,13 @@ describe('corrections', () => {
   const plugin = { ...gossipPlugin, protocol: { ...gossipPlugin.protocol, corrections } };
   const known = [{ ...gossipSource, load: async () => plugin }];
 
-  test('an old link lacks them and is written back unchanged, and a new one differs only in its format', async () => {
-    const { fragment } = await encodeLink(gossipPlugin, run);
-    const opened = await decodeLink(known, fragment);
+  test('an old link lacks them, and lists them when it is shared again', async () => {
+    const opened = await decodeLink(known, (await inFirstFormat(run)).link);
     expect(opened.shared!.trace.scenario.uncorrected).toEqual(['first', 'second']);
     expect(opened).not.toHaveProperty('omittedFixes');
-    expect((await encodeLink(plugin, opened.shared!)).fragment).toBe(fragment);
-    expect((await encodeLink(plugin, run)).fragment).toBe(fragment.replace('s=1.', 's=8.'));
+    const { fragment } = await encodeLink(plugin, opened.shared!);
+    expect(fragment).toContain(NEWEST);
+    expect(await decodeLink(known, fragment)).toEqual(opened);
   });
 
   test.each([{}, { uncorrected: ['second'] }])('a run with %j survives a round trip', async (change) => {

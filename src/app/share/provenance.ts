@@ -7,6 +7,8 @@ export interface Provenance {
   readonly hasRandomSettings?: boolean;
   /** The fixes that the run lacks because it came in an old format. */
   readonly omittedFixes?: OmittedFixes | undefined;
+  /** The format of a scenario file that runs differently now that the lab has corrected its code. */
+  readonly correctedFormat?: number;
   /** What the lab assumed and left out when it read the start from a file or a table. */
   readonly startNotes?: readonly Sentence[];
   /** The title of the failed test whose run this is. */
@@ -24,10 +26,9 @@ export interface ShownClaim {
 }
 
 export interface OmittedFixes {
-  readonly format: number;
+  /** The format of a scenario file, which its author can simply raise. It is null for a link or a recording. */
+  readonly fileFormat: number | null;
   readonly newest: number;
-  /** Whether this is a scenario without events, whose format can simply be raised. */
-  readonly isScenario: boolean;
   readonly rules: readonly string[];
   /** How many corrections a scenario file lacks. A saved run mentions them only if it fails (`lab-bug.ts`). */
   readonly corrections: number;

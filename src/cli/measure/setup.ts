@@ -6,6 +6,7 @@ import { sweepRates } from '#checks/measure/sweep.ts';
 import { settingsIn, splitList, time, wholeNumber } from '#cli/arguments.ts';
 import { BadInput, type Context } from '#cli/command.ts';
 import { scenarioOf } from '#cli/commands/run.ts';
+import { warnOfCorrectedRun } from '#cli/diagnosis.ts';
 import { warnOfIgnoredFlags } from '#cli/ignored-flags.ts';
 import { isLink, openScenario, requireLoaded, warnOfOldFormat, warnOfUnreadParts } from '#cli/input.ts';
 import { measureEnglish as strings } from '#cli/strings/en-measure.ts';
@@ -67,6 +68,7 @@ export async function startOf(
       cli.wrong.otherProtocol(query === null ? typed : cli.wrong.theLink, shortName(scenario.protocol), name),
     );
   warnOfOldFormat(context, opened);
+  warnOfCorrectedRun(context, opened, scenario, DEFAULT_DURATION_MS);
   if (query !== null) warnOfUnreadParts(context, typed, opened);
   if (script.length > 0) context.warn(strings.scriptIgnored(script.length));
   const [duration, warmUp] = [query?.get('for') ?? null, query?.get('warmUp') ?? null];

@@ -37,7 +37,9 @@ async function open({ name, source }: Saved): Promise<Opened> {
     : await readFile(plugins, textOf(`files/${source}`));
   if (found.loadError !== null)
     throw new Error(`${name} cannot be opened: ${explain(found.loadError, FIXED_LANGUAGE)}`);
-  return { plugin: found.plugin!, ...found.shared! };
+  const { plugin, shared, formerCode } = found as Extract<typeof found, { plugin: object }>;
+  // A scenario file now gets the current code. Its digest is that of a recording by the release that wrote it.
+  return { plugin, ...shared, trace: { ...shared.trace, scenario: formerCode?.scenario ?? shared.trace.scenario } };
 }
 
 /** Returns null if the run replays as it was saved. `before` is called with the world before each event. */

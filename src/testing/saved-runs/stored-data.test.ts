@@ -42,11 +42,15 @@ sweep(CASES.filter(({ source }) => source.startsWith('#')))('link: $name', async
   expect(await openFragment(lab, SOURCES, source)).toBe(true);
   expect(describeScreen(lab)).toMatchObject(screen);
   if (!source.startsWith('#s=')) return;
-  // Sharing it again writes the same parameters, followed by the screen. The bytes of compressed runs depend on the version of zlib.
-  const uncompressed = (fragment: string) => fragment.replace(/\b([sb]=\d+\.)[\w-]+/g, '$1');
+  // Sharing it again writes the same runs in the newest format, and the same parameters, followed by the screen.
+  const withoutRuns = (fragment: string) => fragment.replace(/\b([sb]=)\d+\.[\w-]+/g, '$1');
   const { fragment } = await linkTo(lab);
   const shared = source.includes('&open=') ? fragment : fragment.replace(/&open=[^&]+$/, '');
-  expect(uncompressed(`#${shared}`)).toBe(uncompressed(source));
+  expect(withoutRuns(`#${shared}`)).toBe(withoutRuns(source));
+  const again = await labInFakePage();
+  await openFragment(again, SOURCES, `#${shared}`);
+  expect(describeScreen(again)).toMatchObject(screen);
+  expect(again.store.getState().provenance).toEqual(lab.store.getState().provenance);
 });
 
 sweep(CASES.filter(({ source }) => !source.startsWith('#')))('file: $name', async ({ source, screen }) => {
@@ -54,7 +58,15 @@ sweep(CASES.filter(({ source }) => !source.startsWith('#')))('file: $name', asyn
   const text = textOf(`files/${source}`);
   await openFileText(lab, SOURCES, text, source);
   expect(describeScreen(lab)).toMatchObject(screen);
-  expect(JSON.parse(savedFile(lab))).toMatchObject(JSON.parse(text));
+  // The newest format also lists the rules and corrections that the run's own format lacked.
+  const saved = savedFile(lab);
+  const withoutFixes = (key: string, value: unknown) =>
+    /^(consensusLab|off|uncorrected)$/.test(key) ? undefined : value;
+  expect(JSON.parse(saved)).toMatchObject(JSON.parse(text, withoutFixes));
+  const again = await labInFakePage();
+  await openFileText(again, SOURCES, saved, source);
+  expect(describeScreen(again)).toMatchObject(screen);
+  expect(again.trace()).toEqual(lab.trace());
 });
 
 test('the first visit is remembered under the same key', async () => {

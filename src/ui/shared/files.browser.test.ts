@@ -63,10 +63,10 @@ test('logs with the same name open together, and the page says how they were rea
   await expect.element(main).toHaveTextContent('Several files are called etcd.log, so they were numbered');
 });
 
-test('a scenario in an old format names the fixes that it runs without', async () => {
+test('a scenario in an old format names the defaults that it keeps', async () => {
   const lab = await openLab();
   await openFiles(lab, [new File(['{"consensusLab":1,"protocol":"raft"}'], 'old.json')]);
-  await expect.element(page.getByText(/stickiness-across-terms.*set "consensusLab" to/)).toBeVisible();
+  await expect.element(page.getByText(/strictPreVote.*set "consensusLab" to/)).toBeVisible();
 });
 
 test('each step of an etcd trace shows the state of every server', async () => {

@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest';
-import { writtenScenario } from '#app/share/format.ts';
 import { assemble } from '#app/share/scenario.ts';
 import { presetNamed } from '#model/scenario-preset.ts';
 import type { Scenario } from '#model/trace.ts';
@@ -23,10 +22,8 @@ sweep(plugins)('$name names every rule that a scenario or a user switches off', 
     const expected = scenario.off.map((rule) => [rule, rule === NO_OP ? 'omitted' : 'switched-off']);
     expect(kindsIn(scenario), id).toEqual(Object.fromEntries(expected));
   }
-  for (const { id } of plugin.rules) {
-    const { format, ...parts } = writtenScenario(plugin, assemble(plugin, { off: [id] }).scenario);
-    expect(kindsIn(assemble(plugin, parts, format).scenario)).toEqual({ [id]: 'switched-off' });
-  }
+  for (const { id } of plugin.rules)
+    expect(kindsIn(assemble(plugin, { off: [id] }).scenario)).toEqual({ [id]: 'switched-off' });
   expect(kindsIn(assemble(plugin, {}, 1).scenario)).toEqual({});
 });
 

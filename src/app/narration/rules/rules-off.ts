@@ -1,11 +1,10 @@
 /** Says which rules a run lacks and why, so that a deliberately broken protocol is never mistaken for the real one. */
-import { formatOfSettings } from '#app/share/format.ts';
+import { missingRules } from '#app/share/format.ts';
 import { joinSentences } from '#base/prose.ts';
 import type { CheckState } from '#checks/properties.ts';
 import { completeSettings } from '#kernel/initial-world.ts';
 import type { Language } from '#model/language.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
-import type { Rule } from '#model/property.ts';
 import type { RuleId } from '#model/protocol.ts';
 import type { ScenarioPreset } from '#model/scenario-preset.ts';
 import type { Scenario } from '#model/trace.ts';
@@ -29,12 +28,12 @@ interface Setup {
 /** The rules to name. A missing fix is listed only if `checked` has a violation of a property that it guards. */
 export function rulesOff(run: Setup, language: Language, checked?: Pick<CheckState, 'violated'>): readonly RuleOff[] {
   const { plugin, scenario } = run;
-  return plugin.rules.flatMap((rule): RuleOff[] => {
-    const { id, guards } = rule;
+  const missing = scenario.off.length === 0 ? [] : missingRules(plugin, scenario);
+  return plugin.rules.flatMap(({ id, guards }): RuleOff[] => {
     if (!scenario.off.includes(id)) return [];
     const title = plugin.strings[language].rules[id]?.title ?? id;
     const hasFailed = checked?.violated.some(({ property }) => guards.includes(property)) === true;
-    if (isMissingFix(run, rule)) return hasFailed ? [{ id, title, kind: 'missing-fix' }] : [];
+    if (missing.includes(id)) return hasFailed ? [{ id, title, kind: 'missing-fix' }] : [];
     return [{ id, title, kind: !hasFailed && followsPaper(run, id) ? 'omitted' : 'switched-off' }];
   });
 }
@@ -46,15 +45,6 @@ export function describeRulesOff(rules: readonly RuleOff[], language: Language):
     return titles.length === 0 ? [] : [rulesOffStrings[language].sentences[kind](titles)];
   });
   return joinSentences(sentences);
-}
-
-/** A built-in scenario that switches off the newest fix looks like an old run, but it does so on purpose. */
-function isMissingFix({ plugin, scenario }: Setup, { id, since = 1 }: Rule): boolean {
-  if (since <= formatOfSettings(plugin, scenario)) return false;
-  return !plugin.scenarios.some(
-    ({ scenario: { off, plan } }) =>
-      off === scenario.off || (off.includes(id) && JSON.stringify(plan) === JSON.stringify(scenario.plan)),
-  );
 }
 
 /** Whether a correct story omits the rule too, and this run starts from such a scenario or from typed logs. */

@@ -1,6 +1,5 @@
 /** The setup that other rules or settings give the run on screen. The Settings tab and *Compare with* share it. */
 import { withConfig } from '#app/play/start/with-config.ts';
-import { withRulesOff } from '#app/share/format.ts';
 import { findDifference } from '#app/share/scenario-difference.ts';
 import type { LabState } from '#app/state.ts';
 import type { Scenario } from '#model/trace.ts';
@@ -13,7 +12,7 @@ export function setupAfter(
   { branch: { plugin, scenario }, original }: Pick<LabState, 'branch' | 'original'>,
   { off = scenario.off, config }: Options,
 ): Translated {
-  const changed = withConfig(plugin, withRulesOff(plugin, scenario, off), config ?? scenario.config);
+  const changed = withConfig(plugin, { ...scenario, off }, config ?? scenario.config);
   const configureOriginal = (wanted: Scenario['config']) => withConfig(plugin, original.scenario, wanted).scenario;
   const isReduced =
     findDifference(plugin.protocol, original.scenario, scenario, ['off', 'config']) !== null &&

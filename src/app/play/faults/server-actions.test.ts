@@ -173,16 +173,13 @@ test.each([
 });
 
 describe('added clients', () => {
-  test('make a run of format 1 one of format 6, which keeps the old defaults', async () => {
+  test('can be shared in a run of format 1, which keeps its old defaults', async () => {
     const branch = start(raft, 900, assemble(raft, { servers: 3, clients: 0 }, 1).scenario);
     act(branch, 'n1', 'write');
     const shared = { trace: traceOf(wait(branch, 300)), position: 0, checksum: signature(worldOf(branch)) };
     const { fragment } = await encodeLink(raft, shared);
-    expect(fragment).toMatch(/^s=6\./);
-    // Format 6 knows the rules that format 1 lacked, so the link lists them as switched off.
-    const scenario = { ...shared.trace.scenario, chosenRules: ['stickiness-across-terms', 'timer-for-new-voters'] };
     for (const opened of [await decodeLink(plugins, fragment), await readFile(plugins, writeFile(raft, shared))]) {
-      expect(opened.shared).toEqual({ ...shared, trace: { ...shared.trace, scenario } });
+      expect(opened.shared).toEqual(shared);
       expect(replayWithMoments(raft, opened.shared!).loadError).toBeNull();
     }
   });

@@ -6,7 +6,6 @@ import { loadVoice } from '#app/narration/rounds/voice.ts';
 import { isNews } from '#app/play/stepping/headlines.ts';
 import { countWrites, trafficChoices } from '#app/play/stepping/traffic.ts';
 import { extend, firstBranch, upcoming, type Branch } from '#app/run/branch.ts';
-import { writtenScenario } from '#app/share/format.ts';
 import { assemble } from '#app/share/scenario.ts';
 import { items } from '#base/sequence.ts';
 import { apply } from '#kernel/kernel.ts';
@@ -174,14 +173,6 @@ describe('what traffic sends', () => {
       { command: 'get y', outcome: 'ok' },
       { command: 'put y 5', outcome: 'ok' },
     ]);
-  });
-
-  test('a run with traffic needs format 8, and one with a workload does not', () => {
-    const old = assemble(raft, {}, 7).scenario;
-    const formatWith = (command: string) =>
-      writtenScenario(raft, old, [[0, 0, { type: 'request', node: 'c1', command }]]).format;
-    expect([formatWith('traffic 120ms from 2'), formatWith('workload 120ms')]).toEqual([8, 7]);
-    expect(formatWith('traffic 120ms from 2 when ready')).toBe(9);
   });
 
   test('a card’s write goes through another client, with a value that traffic never writes to x', () => {

@@ -12,13 +12,13 @@ import { assemble, problemIn } from '#app/share/scenario.ts';
  * settings, for example a grid of six acceptors with only four left, all settings are reset to their defaults.
  */
 export function resized(plugin: ProtocolPlugin, given: Scenario, servers: number): Scenario {
-  const { servers: were, clients, seed, network, config, off, chosenRules = [], uncorrected } = given;
+  const { servers: were, clients, seed, network, config, off, uncorrected } = given;
   const { plan, disks, stopped: down = [] } = given;
   const gone = were.slice(servers);
   const names = (text: unknown): boolean =>
     typeof text === 'string' && text.split(/\W+/).some((word) => gone.includes(word));
   const settings = Object.fromEntries(Object.entries(config).filter(([, value]) => !names(value)));
-  const parts = { servers, clients, seed, network, off, chosenRules, uncorrected };
+  const parts = { servers, clients, seed, network, off, uncorrected };
   const kept = assemble(plugin, { ...parts, settings }).scenario;
   const scenario = starts(plugin, kept) ? kept : assemble(plugin, parts).scenario;
   const stopped = down.filter((id) => scenario.servers.includes(id));

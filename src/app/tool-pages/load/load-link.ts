@@ -11,11 +11,9 @@ import { NEWEST_FORMAT } from '#app/share/format.ts';
 import { assemble, checkedPlan } from '#app/share/scenario.ts';
 import type { LoadError } from '#app/share/strings/load-error.ts';
 import { explain } from '#app/share/strings/strings.ts';
-import { splitLines } from '#base/lines.ts';
 import { defaultWarmUp } from '#checks/measure/limits.ts';
 import type { PluginSource, ProtocolPlugin } from '#model/plugin.ts';
 import { sentence, type Sentence } from '#model/sentence.ts';
-import { readPlanned } from '#model/text.ts';
 import { traceUntil } from '#model/trace.ts';
 import {
   changedSetup,
@@ -40,10 +38,8 @@ export async function encodeLoadTest(
 ): Promise<string> {
   const test = testOfRun(plugin, { scenario, duration, warmUp });
   const variants = typed.map((variant) => withTranslatedPlan(test, variant, NEWEST_FORMAT));
-  const lines = variants.flatMap(({ changes }) => splitLines(changes.plan ?? '')).map(readPlanned);
-  const choices = lines.flatMap((line) => (line === null ? [] : [line[1]]));
   const shared = { trace: traceUntil(scenario, [], 0), position: 0, checksum: null };
-  const { fragment } = await encodeLink(plugin, shared, choices);
+  const { fragment } = await encodeLink(plugin, shared);
   return [
     ...(experiment === null ? [] : [`experiment=${experiment}`]),
     `for=${duration}&warmUp=${warmUp}`,

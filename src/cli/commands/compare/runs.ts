@@ -24,7 +24,7 @@ import {
   scenarioOf,
 } from '#cli/commands/run.ts';
 import { isCodeFile } from '#cli/own-file.ts';
-import { warnOfPlan } from '#cli/diagnosis.ts';
+import { warnOfCorrectedRun, warnOfPlan } from '#cli/diagnosis.ts';
 import { cli, LANGUAGE } from '#cli/strings/strings.ts';
 import { badInputOf } from '#library/input.ts';
 import { partsOf } from '#library/scenario-parts.ts';
@@ -98,6 +98,7 @@ async function newRuns(context: Context, flags: Flags, first?: string, second?: 
   const why = startProblem(b);
   if (why !== null) throw new BadInput(problems.cannotStart(why.en));
   warnOfPlan(context, a.plugin, a.scenario);
+  warnOfCorrectedRun(context, base, a.scenario, defaultEndOf(a.scenario, base, flags.plan));
   if (flags['b-plan'] !== undefined) warnOfPlan(context, b.plugin, b.scenario);
   const leftOut = flags['b-plan'] === undefined ? translated.leftOut : [];
   if (leftOut.length > 0) context.warn(problems.leftOut(LETTERS[1], leftOut));

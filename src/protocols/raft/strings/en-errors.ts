@@ -23,7 +23,7 @@ export const raftErrorsEnglish = {
   termsGoBack: (index: number, term: number, before: number) =>
     `log entry ${index} has term ${term} after term ${before}: terms must not decrease`,
   otherIndex: (index: number, value: string) =>
-    `log entry ${index} has the wrong index: ${value}${index === 1 ? '; a log can begin later in a scenario file with "consensusLab": 8' : ''}`,
+    `log entry ${index} has the wrong index: ${value}${index === 1 ? '; a log can begin later in a scenario file with "consensusLab": 15' : ''}`,
   badSnapshot: (value: string, limit: number) =>
     `the snapshot before the log needs an index and a term from 1 to ${limit}, not ${value}`,
   noEntryField: (index: number, field: string) =>

@@ -25,7 +25,7 @@ const en = {
   mayTruncate: (leader: NodeId) =>
     `A majority of disks is not enough, because a follower that reconnects to ${leader} first truncates its uncommitted proposals.`,
   tooLong: (limit: number) =>
-    `The search covers histories of up to ${limit} proposals. Give only the ends of the histories, in a table or a file of format 7 or later.`,
+    `The search covers histories of up to ${limit} proposals. Give only the ends of the histories, in a table or a scenario file with "consensusLab": 15.`,
   initialSnapshot: 'Its arguments cover initial snapshots only as a prefix that all servers share.',
   impossibleHistories: (zxid: string) =>
     `No run of ZAB leads to the initial disks, which have a gap or a contradiction at or before ${zxid}.`,

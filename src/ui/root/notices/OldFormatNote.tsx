@@ -1,22 +1,29 @@
-/** Lists the fixes that a run from an old link or file lacks. For a saved run, the details are collapsed. */
+/** Says what an old link or file lacks, and if a scenario now runs differently. A recording's details are collapsed. */
 import { useState } from 'react';
-import type { OmittedFixes } from '#app/share/provenance.ts';
+import type { Provenance } from '#app/share/provenance.ts';
 import { shareStrings } from '#app/share/strings/strings.ts';
 import { joinSentences } from '#base/prose.ts';
 import { useStrings } from '#ui/shared/use-lab.ts';
 import styles from './Notices.module.css';
 import { Note } from './Note.tsx';
 
-export function OldFormatNote({ fixes }: { readonly fixes: OmittedFixes }) {
+export function OldFormatNote({ provenance }: { readonly provenance: Provenance }) {
   const strings = useStrings(shareStrings).oldFormat;
-  const [dismissed, setDismissed] = useState<OmittedFixes | null>(null);
-  if (dismissed === fixes) return null;
+  const { omittedFixes: fixes, correctedFormat } = provenance;
+  const [dismissed, setDismissed] = useState<object | null>(null);
+  const subject = fixes ?? provenance;
+  if (dismissed === subject) return null;
+  const corrected = correctedFormat === undefined ? [] : [strings.corrected(correctedFormat)];
   return (
-    <Note dismiss={() => setDismissed(fixes)}>
-      <details className={styles.text} open={fixes.isScenario}>
-        <summary>{strings.summary(fixes)}</summary>
-        {joinSentences([strings.list(fixes), strings.remedy(fixes)])}
-      </details>
+    <Note dismiss={() => setDismissed(subject)}>
+      {fixes === undefined ? (
+        <span className={styles.text}>{corrected}</span>
+      ) : (
+        <details className={styles.text} open={fixes.fileFormat !== null}>
+          <summary>{joinSentences([...corrected, strings.summary(fixes)])}</summary>
+          {joinSentences([strings.list(fixes), strings.remedy(fixes)])}
+        </details>
+      )}
     </Note>
   );
 }

@@ -11,38 +11,41 @@ import { commandLine } from '#testing/command-line.ts';
 const ELECTION = '0s fire n1 election';
 const LONG_PAUSE = [ELECTION, '2s pause n2,n3', '60s request c1>n1 put x 2', '67s resume n2,n3'];
 
-async function runFile(consensusLab: number, plan: readonly string[], flags = '', settings = {}) {
-  const file = { consensusLab, protocol: 'raft', plan, settings: { electionTimeout: 1000, ...settings } };
+const UNBOUNDED = ['bounded-buffers'];
+
+async function runFile(uncorrected: readonly string[], plan: readonly string[], flags = '', more = {}) {
+  const settings = { electionTimeout: 1000, ...more };
+  const file = { consensusLab: 12, protocol: 'raft', uncorrected, plan, settings };
   const files = { 'a.json': JSON.stringify(file) };
   const { out, err } = await commandLine(`run a.json --json ${flags}`, { plugins, files });
   return { ...JSON.parse(out), err };
 }
 
 test('the majority keeps writing during a long pause, and one round reports the full buffer', async () => {
-  const { operations, rounds, messageLimit, nodes, link, err } = await runFile(12, LONG_PAUSE, '--rounds');
-  expect([operations[0].outcome, link.slice(0, 6), err]).toEqual(['ok', '#s=12.', '']);
+  const { operations, rounds, messageLimit, nodes, err } = await runFile([], LONG_PAUSE, '--rounds');
+  expect([operations[0].outcome, err]).toEqual(['ok', '']);
   expect(nodes.n2.log).toEqual(nodes.n1.log);
   expect(messageLimit.text).toMatch(/^The buffer for the paused (n[23]) is full, .* further messages to \1\.$/);
   expect(rounds.filter((round: object) => JSON.stringify(round).includes('buffer'))).toMatchObject([messageLimit]);
 });
 
 test('the full buffer of a held link is named by its ends', async () => {
-  const { messageLimit } = await runFile(12, [ELECTION, '100ms hold n1>n2'], '--until 600ms', { heartbeat: 1 });
+  const { messageLimit } = await runFile([], [ELECTION, '100ms hold n1>n2'], '--until 600ms', { heartbeat: 1 });
   expect(messageLimit.text).toContain('The buffer for the link from n1 to n2 is full');
 });
 
 test('an older run that fails in a full network is offered the current code', async () => {
-  const { operations, messageLimit, err } = await runFile(11, LONG_PAUSE);
+  const { operations, messageLimit, err } = await runFile(UNBOUNDED, LONG_PAUSE);
   expect(operations[0].outcome).not.toBe('ok');
   expect(messageLimit.text).toContain('at its limit of 2,000 in flight');
-  expect(err).toContain('#s=12.');
+  expect(err).toContain('To run the current code');
 });
 
-test('an older run that never fills the network keeps its format and gets no warning', async () => {
+test('an older run that never fills the network gets no warning', async () => {
   const plan = ['1s pause n1,n2,n3', '2s request c1>n1 put x 1'];
   // Beside the raised election timeout, a client's timeout at its default would get a warning of its own.
-  const { operations, link, err } = await runFile(9, plan, '--until 20s', { giveUpAfter: 6_000 });
-  expect([operations[0].outcome, link.slice(0, 5), err]).toEqual(['fail', '#s=9.', '']);
+  const { operations, err } = await runFile(UNBOUNDED, plan, '--until 20s', { giveUpAfter: 6_000 });
+  expect([operations[0].outcome, err]).toEqual(['fail', '']);
 });
 
 test.each([

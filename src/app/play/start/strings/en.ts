@@ -49,7 +49,7 @@ const en = {
   assumesSize: (size: number, larger: number | null) =>
     `This assumes a cluster of only ${size} servers.${larger === null ? '' : ` With ${larger}, there is no such contradiction.`}`,
   omitted:
-    'The cause is an omitted value. Add it, or use a scenario file with "consensusLab": 6, in which the lab fills it in.',
+    'The cause is an omitted value. Add it, or use a scenario file with "consensusLab": 15, in which the lab fills it in.',
   reasons,
   row: (node: string) => `${node} at the start`,
   stop: (node: string) => `${node} starts stopped`,

@@ -17,7 +17,7 @@ export const table = translate<typeof raftErrorStrings>('raftError', {
   termsGoBack: (index, term, before) =>
     zh`日志条目 ${index} 的任期是 ${term}，而前一条的任期是 ${before}：任期不能减小`,
   otherIndex: (index, value) =>
-    zh`日志条目 ${index} 的索引不对：${value}${index === 1 ? '；在 "consensusLab": 8 的场景文件中，日志可以从更大的索引开始' : ''}`,
+    zh`日志条目 ${index} 的索引不对：${value}${index === 1 ? '；在 "consensusLab": 15 的场景文件中，日志可以从更大的索引开始' : ''}`,
   badSnapshot: (value, limit) => zh`日志之前的快照需要 1 到 ${limit} 之间的 index 和 term，不能是 ${value}`,
   noEntryField: (index, field) => zh`日志条目 ${index} 中有未知字段“${field}”，应为 term 和 command`,
   commandNotText: (index) => zh`日志条目 ${index} 的命令必须是字符串，例如“put x 1”`,

@@ -18,7 +18,7 @@ export const table = translate<typeof zabAskStrings>('zab-ask', {
   proposalNow: (zxid, isLoss) => zh`提案 ${zxid} 现在已${isLoss ? '丢失' : '提交'}。`,
   mayTruncate: (leader) => zh`写入多数派的磁盘还不够，因为 Follower 重新连接 ${leader} 时会先截断未提交的提案。`,
   tooLong: (limit) =>
-    zh`搜索只支持不超过 ${limit} 个提案的事务历史。请用表格或格式 7 及以上的文件只给出事务历史的末尾部分。`,
+    zh`搜索只支持不超过 ${limit} 个提案的事务历史。请用表格或 "consensusLab": 15 的场景文件只给出事务历史的末尾部分。`,
   initialSnapshot: '只有初始快照是所有节点共有的前缀时，论证才适用。',
   impossibleHistories: (zxid) => zh`ZAB 的任何运行都不会产生这些初始磁盘：它们在 ${zxid} 或之前有空缺或矛盾。`,
   epochNotJoined: (epoch) =>

@@ -17,7 +17,7 @@ export const table = translate<typeof startStrings>('start', {
   impossible: (protocol) => zh`${protocol} 不可能产生这个初始状态。`,
   assumesSize: (size, larger) =>
     zh`这里假定集群只有 ${size} 个节点。${larger === null ? '' : zh`有 ${larger} 个节点时就没有这个矛盾。`}`,
-  omitted: '原因是省略了某个值。请补上它，或改用 "consensusLab": 6 的场景文件，省略的值会自动补全。',
+  omitted: '原因是省略了某个值。请补上它，或改用 "consensusLab": 15 的场景文件，省略的值会自动补全。',
   row: (node) => zh`${node} 的初始状态`,
   stop: (node) => zh`${node} 初始时停机`,
   fields: { currentTerm: '任期', promised: '已承诺', currentEpoch: 'epoch', acceptedEpoch: '已接受' },
