@@ -24,7 +24,7 @@ export const dedupEnglish = {
   total: 'total',
   subtotal: (argument: string) => `subtotal of ${argument}`,
   hardLinks: (links: number, bytes: number) =>
-    `This leaves out ${groupedQuantity(links, 'hard link')} (${size(bytes)}) to files that were already counted.`,
+    `This leaves out ${groupedQuantity(links, 'link')} (${size(bytes)}) to files that were already counted.`,
   summary: (chunker: string, files: number, bytes: number, newBytes: number) =>
     bytes === 0
       ? `There is no data in ${groupedQuantity(files, 'file')}.`

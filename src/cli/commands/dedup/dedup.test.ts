@@ -112,7 +112,7 @@ test('a file with hard links is counted once, while a copy counts as a saving', 
     hardLinks: ['monday/b', 'tuesday/a'].map((name) => ({ name, sameAs: 'monday/a', bytes: 8 })),
   });
   expect((await call('monday')).out).toContain(
-    '8 B of the 8 B in 1 file before compression, saving 0%.\nThis leaves out 1 hard link (8 B)',
+    '8 B of the 8 B in 1 file before compression, saving 0%.\nThis leaves out 1 link (8 B)',
   );
 });
 
@@ -151,17 +151,25 @@ test.skipIf(!IS_LINUX || process.getuid!() === 0)('forbidden files and folders a
   expect([code, err, names]).toEqual([2, ['d/a: permission denied', 'd/closed: permission denied'], ['d/z']]);
 });
 
-test.skipIf(!IS_LINUX)('links and pipes are skipped and named (Linux only)', async () => {
-  create({ 'd/file': 'one', 'other/file': 'two' });
-  for (const [name, target] of Object.entries({ 'd/dangling': 'gone', 'd/loop': '.', link: 'other' }))
-    symlinkSync(target, join(folder, name));
-  execFileSync('mkfifo', [join(folder, 'd/pipe')]);
-  const { code, err, names, document } = await callJson('d', 'link');
-  expect([code, names]).toEqual([0, ['d/file']]);
-  expect(document.skipped.map(({ name }) => name)).toEqual(['d/dangling', 'd/loop', 'd/pipe', 'link']);
-  expect(err.slice(2)).toEqual(['d/pipe: skipped (named pipe)', 'link: skipped (symbolic link)']);
-  expect((await callJson('link/')).names).toEqual(['link/file']);
-});
+test.skipIf(!IS_LINUX)(
+  'links and pipes in a folder are skipped and named, but a link that is an argument is followed (Linux only)',
+  async () => {
+    create({ 'd/file': 'one', 'other/file': 'two' });
+    for (const [name, target] of Object.entries({ 'd/dangling': 'gone', 'd/loop': '.', link: 'other' }))
+      symlinkSync(target, join(folder, name));
+    execFileSync('mkfifo', [join(folder, 'd/pipe')]);
+    const { code, err, names, document } = await callJson('d', 'link');
+    expect([code, names]).toEqual([0, ['d/file', 'link/file']]);
+    expect(document.skipped.map(({ name }) => name)).toEqual(['d/dangling', 'd/loop', 'd/pipe']);
+    expect(err.slice(1)).toEqual(['d/loop: skipped (symbolic link)', 'd/pipe: skipped (named pipe)']);
+    symlinkSync('d/file', join(folder, 'latest'));
+    expect((await callJson('latest', 'd/file')).document).toMatchObject({
+      totals: { files: 1, bytes: 3 },
+      hardLinks: [{ name: 'd/file', sameAs: 'latest' }],
+    });
+    expect((await callJson('link/')).names).toEqual(['link/file']);
+  },
+);
 
 test.skipIf(!IS_LINUX)('odd file names are read, and cannot disturb a terminal (Linux only)', async () => {
   const odd = ['-dash', '__proto__', 'a\nb\t"c"', 'e\u001b[2J\u009b', '日本 語'];

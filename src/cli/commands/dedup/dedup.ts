@@ -7,7 +7,7 @@ export const dedup = defineCommand({
   name: 'dedup',
   positionals: '<path|->…',
   about:
-    'Splits files and folders into chunks, and shows how many bytes of each file a deduplicating store would keep. It only reads, and does not follow symbolic links.',
+    'Splits files and folders into chunks, and shows how many bytes of each file a deduplicating store would keep. It only reads, and follows only the symbolic links that you name.',
   flags: {
     chunker: {
       value: 'KIND[:BYTES]',

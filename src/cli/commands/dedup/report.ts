@@ -77,7 +77,9 @@ function* inputsOf(entries: readonly Entry[], completed: Entry[], showProgress: 
   let bytes = 0;
   async function* read(entry: (typeof wanted)[number], number: number): AsyncGenerator<Uint8Array> {
     if (entry.type === 'unreadable') throw entry.error;
-    const pieces = entry.path === null ? (process.stdin as AsyncIterable<Buffer>) : readPieces(entry.path, buffer);
+    const followsLink = entry.type === 'stream' || entry.isArgument;
+    const pieces =
+      entry.path === null ? (process.stdin as AsyncIterable<Buffer>) : readPieces(entry.path, buffer, followsLink);
     for await (const piece of pieces) {
       yield piece;
       bytes += piece.length;
