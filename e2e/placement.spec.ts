@@ -257,3 +257,20 @@ test('there is no answer while a field is refused, and its text survives a drawe
   await page.keyboard.press('Escape');
   await expect(copies).toHaveValue('1');
 });
+
+test('own keys survive other keys and a reload, but stay out of the address', async ({ lab, page }) => {
+  await lab.open('#placement');
+  const choose = async (label: string) => view(page).getByLabel('Keys', { exact: true }).selectOption({ label });
+  const box = view(page).getByLabel('Keys, one per line');
+  await choose('Your own keys');
+  await box.fill('alice\nbob');
+  await choose('1,000 random keys');
+  await choose('Your own keys');
+  await expect(box).toHaveValue('alice\nbob');
+  await page.waitForFunction(() => location.hash.includes('keys=own') && history.state.ownKeys.keys.length === 2);
+  await page.reload();
+  await expect(box).toHaveValue('alice\nbob');
+  const other = await page.context().newPage();
+  await other.goto(page.url());
+  await expect(view(other)).toContainText('This address does not hold its author’s own keys');
+});

@@ -1,21 +1,53 @@
-/** The URL always ends up with the latest plan, regardless of when it changes. */
-import { afterEach, expect, test, vi } from 'vitest';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { EXERCISE_PLAN, OPENING_PLAN } from './examples.ts';
+import { enterKeys, keepOwnKeys, latestOwnKeys, ownKeysIn, showOwnKeys } from './own-keys.ts';
 import { followPlacement, placementLink } from './placement-address.ts';
-import { followKey } from './placement-store.ts';
+import { followKey, openPlan, placement } from './placement-store.ts';
+import { decodePlan, type LinkedPlan } from './plan-link.ts';
 
+const PATIENCE = { timeout: 20_000 };
+
+const reset = (): void => placement.setState(placement.getInitialState(), true);
+
+let stop = (): void => {};
+
+beforeEach(reset);
 afterEach(() => {
-  followKey('');
+  stop();
+  reset();
   vi.useRealTimers();
   vi.unstubAllGlobals();
 });
 
-test('a change while the link is being compressed is written too', async () => {
-  const location = new URL('http://lab.test/#placement');
+/** Loads the page at this address, with the state of its history entry. */
+function visit(hash: string, state: unknown = null) {
+  stop();
+  reset();
+  const location = new URL(`http://lab.test/${hash}`);
+  const history = {
+    state,
+    replaceState(next: unknown, _title: string, address: string) {
+      [history.state, location.hash] = [structuredClone(next), address];
+    },
+  };
   vi.stubGlobal('location', location);
   vi.stubGlobal('window', new EventTarget());
-  vi.stubGlobal('history', { replaceState: (_state: null, _title: string, hash: string) => (location.hash = hash) });
+  vi.stubGlobal('history', history);
+  const unfollow = followPlacement('en');
+  stop = () => {
+    unfollow();
+    stop = () => {};
+  };
+  return { location, history };
+}
+
+const planIn = async (hash: string) => (await decodePlan(hash.split('?')[1]!)) as LinkedPlan;
+const keysOnScreen = () => ownKeysIn(placement.getState().plan.keys);
+const keyBox = () => latestOwnKeys(placement.getState())?.text;
+
+test('a change while the link is being compressed is written too', async () => {
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
-  const stop = followPlacement('en');
+  const { location } = visit('#placement');
   followKey('first');
   vi.runOnlyPendingTimers();
   followKey('second');
@@ -23,6 +55,43 @@ test('a change while the link is being compressed is written too', async () => {
   await placementLink();
   vi.runOnlyPendingTimers();
   vi.useRealTimers();
-  await vi.waitFor(() => expect(location.hash).toMatch(/&key=second&at=\d+$/), { timeout: 20_000 });
-  stop();
+  await vi.waitFor(() => expect(location.hash).toMatch(/&key=second&at=\d+$/), PATIENCE);
+});
+
+test('own keys are in a shared link but not in the address, and survive a reload', { tags: 'slow' }, async () => {
+  const { location, history } = visit('#placement');
+  enterKeys('alice\nbob');
+  followKey('alice');
+  await vi.waitFor(() => expect(location.hash).toContain('keys=own'), PATIENCE);
+  expect(await planIn(location.hash)).toMatchObject({ plan: { keys: OPENING_PLAN.keys }, follow: null });
+  expect(await planIn(await placementLink())).toMatchObject({ plan: { keys: { keys: ['alice', 'bob'] } } });
+
+  visit(location.hash, history.state);
+  await vi.waitFor(
+    () => expect([keysOnScreen(), placement.getState().follow]).toEqual([['alice', 'bob'], 'alice']),
+    PATIENCE,
+  );
+
+  visit(location.hash);
+  await vi.waitFor(() => expect(placement.getState().standInKeys).toBe(placement.getState().plan.keys), PATIENCE);
+});
+
+test('a link with keys opens with them', async () => {
+  enterKeys('alice');
+  visit(await placementLink());
+  await vi.waitFor(() => expect(keysOnScreen()).toEqual(['alice']), PATIENCE);
+});
+
+test('typed keys come back after other keys, and a blank line is not a key', () => {
+  enterKeys('a\n \n b');
+  keepOwnKeys();
+  openPlan(EXERCISE_PLAN);
+  showOwnKeys();
+  expect([keysOnScreen(), keyBox()]).toEqual([['a', ' b'], 'a\n \n b']);
+});
+
+test('the key box shows the keys of a link that is opened over typed ones', () => {
+  enterKeys('typed');
+  openPlan({ ...OPENING_PLAN, keys: { kind: 'pasted', keys: ['x', 'y'] } });
+  expect(keyBox()).toBe('x\ny');
 });

@@ -1,15 +1,17 @@
 /**
  * Syncs the plan with the URL while the placement tool is open. The URL is written when the plan is idle, and read when
- * a link is pasted.
+ * a link is pasted. The user's own keys stay out of the URL, which browsers record and sync. They are kept in the state
+ * of its history entry, which survives a reload.
  */
 import type { Language } from '#model/language.ts';
 import { explain, detailed } from '#app/share/strings/strings.ts';
 import { newMembers, rosterOf } from '#placement/lab/plan.ts';
 import type { LoadError } from '#app/share/strings/load-error.ts';
 import { PLACEMENT_ADDRESS } from './example-address.ts';
-import { EXAMPLES, planForScheme } from './examples.ts';
-import { decodePlan, encodePlan } from './plan-link.ts';
-import { applyChanges, currentDraft, openPlan, placement } from './placement-store.ts';
+import { EXAMPLES, OPENING_PLAN, planForScheme } from './examples.ts';
+import { latestOwnKeys, ownKeysIn } from './own-keys.ts';
+import { decodePlan, encodePlan, type LinkedPlan } from './plan-link.ts';
+import { applyChanges, currentDraft, openPlan, placement, type OwnKeys } from './placement-store.ts';
 import { enterExercise } from './typed-exercise.ts';
 
 /** How long the plan must be idle before the URL is written, in real ms. Browsers throttle frequent updates. */
@@ -25,18 +27,41 @@ export async function placementLink(): Promise<string> {
   return `${PLACEMENT_ADDRESS}?${await encodePlan({ plan, at, follow })}`;
 }
 
+interface EntryState {
+  readonly ownKeys?: OwnKeys | null;
+  readonly follow?: string | null;
+}
+
+/** With own keys, the address has generated ones and `keys=own`. It also leaves out the key that is followed. */
+async function createEntry(): Promise<{ readonly state: EntryState; readonly hash: string }> {
+  const { plan, at, follow } = placement.getState();
+  const state = { ownKeys: latestOwnKeys(placement.getState()), follow };
+  if (ownKeysIn(plan.keys) === null) return { state, hash: await placementLink() };
+  const query = await encodePlan({ plan: { ...plan, keys: OPENING_PLAN.keys }, at, follow: null });
+  return { state, hash: `${PLACEMENT_ADDRESS}?keys=own&${query}` };
+}
+
+function openEntry({ plan, at, follow }: LinkedPlan, needsOwnKeys: boolean, state: EntryState | null): void {
+  const ownKeys = state?.ownKeys;
+  if (ownKeys) placement.setState({ ownKeys });
+  if (needsOwnKeys && ownKeys)
+    return openPlan({ ...plan, keys: { kind: 'pasted', keys: ownKeys.keys } }, at, state.follow);
+  placement.setState({ standInKeys: needsOwnKeys ? plan.keys : null });
+  openPlan(plan, at, follow);
+}
+
 /** Keeps the URL up to date. Returns a function that stops it. */
 export function followPlacement(language: Language): () => void {
   let timer: ReturnType<typeof setTimeout> | null = null;
   let written = '';
   const write = async (): Promise<void> => {
     const due = timer;
-    const hash = await placementLink();
+    const { state, hash } = await createEntry();
     // If the plan changed during compression, this link is out of date and another write is already scheduled.
     if (timer !== due || !OWN_ADDRESS.test(location.hash)) return;
     timer = null;
     written = hash;
-    history.replaceState(null, '', hash);
+    history.replaceState(state, '', hash);
   };
   const soon = (): void => {
     if (timer !== null) clearTimeout(timer);
@@ -46,11 +71,13 @@ export function followPlacement(language: Language): () => void {
     const query = OWN_ADDRESS.exec(location.hash)?.[1];
     if (location.hash === written || query === undefined) return;
     written = location.hash;
-    if (openExample(new URLSearchParams(query))) return;
+    const parameters = new URLSearchParams(query);
+    const state = history.state as EntryState | null;
+    if (openExample(parameters)) return;
     const linked = (await decodePlan(query)) ?? findUnknownExample(query);
     if (linked === null) return;
     if ('kind' in linked) placement.setState({ problem: explain(linked, language) });
-    else openPlan(linked.plan, linked.at, linked.follow);
+    else openEntry(linked, parameters.get('keys') === 'own', state);
   };
   const onHash = (): void => void read();
   const stop = placement.subscribe((state, before) => {

@@ -27,9 +27,19 @@ interface Draft extends Pick<Plan, 'members' | 'keys'> {
   readonly problem: { readonly field: keyof ExerciseTexts; readonly error: PlacementError } | null;
 }
 
+export interface OwnKeys {
+  readonly keys: readonly string[];
+  /** What the key box shows for them. */
+  readonly text: string;
+}
+
 export interface PlacementState {
   readonly plan: Plan;
   readonly draft: Draft | null;
+  /** The last keys that the user typed or set aside. The plan may have others. */
+  readonly ownKeys: OwnKeys | null;
+  /** The generated keys that replace someone's own, which an address does not hold. */
+  readonly standInKeys: Plan['keys'] | null;
   /** The number of the plan's changes that have been applied. */
   readonly at: number;
   /** The selected member. `follow` is the key being followed. */
@@ -64,6 +74,8 @@ const beginning = (
 
 export const placement = createStore<PlacementState>(() => ({
   ...beginning(OPENING_PLAN),
+  ownKeys: null,
+  standInKeys: null,
   panel: null,
   lit: true,
   answer: null,

@@ -1,7 +1,8 @@
 /** Lets the user choose generated keys, paste their own, or start an exercise. */
-import { useState } from 'react';
+import { useId, useMemo } from 'react';
 import { useStore } from 'zustand';
 import { EXERCISE_PLAN } from '#app/tool-pages/placement/examples.ts';
+import { enterKeys, keepOwnKeys, latestOwnKeys, showOwnKeys, splitKeys } from '#app/tool-pages/placement/own-keys.ts';
 import { changePlan, openPlan, placement } from '#app/tool-pages/placement/placement-store.ts';
 import { givenRingOf, type KeyPlan } from '#placement/lab/keys.ts';
 import { PLAN_LIMITS } from '#placement/lab/plan.ts';
@@ -22,8 +23,12 @@ export function KeyChoice({ showsAll }: { readonly showsAll: boolean }) {
   const strings = useStrings(placementViewStrings).keys;
   const keys = useStore(placement, ({ plan }) => plan.keys);
   const shown = givenRingOf(keys) ? 'given' : keys.kind;
-  const turn = (kind: typeof shown): void =>
-    kind === 'given' ? openPlan(EXERCISE_PLAN) : changePlan({ keys: ofKind(kind, keys) });
+  const turn = (kind: typeof shown): void => {
+    keepOwnKeys();
+    if (kind === 'given') openPlan(EXERCISE_PLAN);
+    else if (kind === 'pasted') showOwnKeys();
+    else changePlan({ keys: ofKind(kind, keys) });
+  };
   return (
     <>
       <Field label={strings.title}>
@@ -31,22 +36,25 @@ export function KeyChoice({ showsAll }: { readonly showsAll: boolean }) {
           value={shown}
           options={[
             ...KINDS.map(
-              (kind) => [kind, strings.kinds[kind](countOf(kind === keys.kind ? keys : ofKind(kind, keys)))] as const,
+              (kind) =>
+                [
+                  kind,
+                  strings.kinds[kind](countOf(kind === keys.kind || kind === 'pasted' ? keys : ofKind(kind, keys))),
+                ] as const,
             ),
             ['given', strings.given],
           ]}
           onChange={turn}
         />
       </Field>
-      {keys.kind === 'pasted' && !keys.ring && <Pasted keys={keys.keys} />}
+      {keys.kind === 'pasted' && !keys.ring && <Pasted />}
       {keys.kind !== 'pasted' && showsAll && <GeneratedKeys keys={keys} />}
     </>
   );
 }
 
 /** Returns a key plan of the given kind with about as many keys as the current one. */
-function ofKind(kind: KeyPlan['kind'], keys: KeyPlan): KeyPlan {
-  if (kind === 'pasted') return { kind, keys: ['user:1', 'user:2', 'user:3'] };
+function ofKind(kind: Exclude<KeyPlan['kind'], 'pasted'>, keys: KeyPlan): KeyPlan {
   const count = Math.max(countOf(keys), 1_000);
   const seed = keys.kind === 'pasted' ? 1 : keys.seed;
   if (kind !== 'zipf') return { kind, count, seed };
@@ -100,30 +108,31 @@ function GeneratedKeys({ keys }: { readonly keys: Exclude<KeyPlan, { readonly ki
   );
 }
 
-function Pasted({ keys }: { readonly keys: readonly string[] }) {
+function Pasted() {
   const strings = useStrings(placementViewStrings).keys;
-  const [typed, setTyped] = useState(() => keys.join('\n'));
-  const [isCut, setIsCut] = useState(false);
-  useRefusedInput(/^\n*$/.test(typed) ? 'empty' : null);
+  const plan = useStore(placement, (state) => state.plan);
+  const ownKeys = useStore(placement, (state) => state.ownKeys);
+  const text = useMemo(() => latestOwnKeys({ plan, ownKeys })?.text ?? '', [plan, ownKeys]);
+  const count = useMemo(() => splitKeys(text).length, [text]);
+  const hint = useId();
+  useRefusedInput(count === 0 ? 'empty' : null);
   return (
-    <label className={page.field}>
-      {strings.pasted}
-      <textarea
-        className={controls.field}
-        rows={5}
-        spellCheck={false}
-        autoCapitalize="off"
-        placeholder={strings.pastedHint}
-        value={typed}
-        onChange={({ target }) => {
-          setTyped(target.value);
-          const all = target.value.split('\n').filter((line) => line !== '');
-          const lines = all.slice(0, PLAN_LIMITS.keys);
-          setIsCut(all.length > lines.length);
-          if (lines.length > 0) changePlan({ keys: { kind: 'pasted', keys: lines } });
-        }}
-      />
-      {isCut && <small role="alert">{strings.tooMany(PLAN_LIMITS.keys)}</small>}
-    </label>
+    <div className={page.field}>
+      <label className={page.field}>
+        {strings.pasted}
+        <textarea
+          className={controls.field}
+          rows={5}
+          spellCheck={false}
+          autoCapitalize="off"
+          placeholder={strings.pastedHint}
+          aria-describedby={hint}
+          value={text}
+          onChange={({ target }) => enterKeys(target.value)}
+        />
+      </label>
+      <small id={hint}>{strings.privacy}</small>
+      {count > PLAN_LIMITS.keys && <small role="alert">{strings.tooMany(PLAN_LIMITS.keys)}</small>}
+    </div>
   );
 }

@@ -60,14 +60,15 @@ function Parts({ title, refusal }: { readonly title: string; readonly refusal: s
   const isRefused = refusal !== null;
   const strings = useStrings(placementViewStrings);
   const language = useLabState((state) => state.language);
-  const { plan, at, answer, panel, failed, problem, asking } = useStore(placement);
+  const { plan, at, answer, panel, failed, problem, asking, standInKeys } = useStore(placement);
   const results = useMemo(() => (answer === null ? [] : listResults(answer, language)), [answer, language]);
   const isFull = at >= PLAN_LIMITS.changes;
   const error = failed === null ? problem && strings.badLink(problem) : strings.failed(failed);
+  const notice = plan.keys === standInKeys ? strings.keys.missing : isFull ? strings.history.full : null;
   return (
     <ToolPage
       title={title}
-      problem={error ?? (isFull ? strings.history.full : null)}
+      problem={error ?? notice}
       stage={<Stage results={results} isStale={isRefused} />}
       headline={
         isRefused ? <Headline name={strings.noAnswer.title} text={refusal} /> : <ResultHeadline results={results} />

@@ -75,5 +75,6 @@ function enter(main: HTMLElement): void {
 
 /** Browsers restore only the scroll position of the window, and a page scrolls inside it. */
 function saveScrollPosition({ target, currentTarget }: MouseEvent<HTMLElement>): void {
-  if ((target as Element).closest('a') !== null) history.replaceState({ scrollTop: currentTarget.scrollTop }, '');
+  if ((target as Element).closest('a') !== null)
+    history.replaceState({ ...history.state, scrollTop: currentTarget.scrollTop }, '');
 }

@@ -144,6 +144,9 @@ const en = {
     pasted: 'Keys, one per line',
     tooMany: (limit: number) =>
       `Only the first ${formatNumber(limit)} keys are used. The command line has no such limit.`,
+    privacy: 'Your keys are not in the address bar, but “Copy link” includes them.',
+    missing:
+      'This address does not hold its author’s own keys, so generated keys are shown. Ask for the link from “Copy link”.',
     pastedHint: 'user:1\nuser:2',
   },
   replicas: 'Copies',

@@ -123,6 +123,7 @@ const en = {
     handIn: 'This link contains the exercise, your answer and your run. To hand it in, send it to your teacher.',
     title: 'Share this moment',
     text: 'The link contains the scenario, all your actions and the current position. It replays the run exactly.',
+    withCode: 'It also contains your protocol’s whole source code, with its comments. So do the file and the web page.',
     link: 'Link',
     copy: 'Copy',
     copied: 'Copied',

@@ -189,6 +189,8 @@ export const table = translate<typeof placementViewStrings>('placementView', {
     exponent: '指数（Zipf）',
     pasted: '键，每行一个',
     tooMany: (limit) => zh`只使用前 ${formatNumber(limit)} 个键。命令行没有这个限制。`,
+    privacy: '你的键不会出现在地址栏中，但“复制链接”会包含它们。',
+    missing: '此地址不包含作者自己的键，所以显示的是生成的键。请对方用“复制链接”重新发送。',
     pastedHint: 'user:1\nuser:2',
   },
   replicas: '副本数',

@@ -103,6 +103,7 @@ export const table = translate<typeof dialogStrings>('dialog', {
     handIn: '此链接包含练习题、你的答案和运行记录。把它发给老师即可提交作业。',
     title: '分享此刻',
     text: '链接包含场景、你的所有操作和当前位置，可以原样重放本次运行。',
+    withCode: '链接还包含你的协议的全部源代码及注释，文件和网页也是如此。',
     link: '链接',
     copy: '复制',
     copied: '已复制',
