@@ -1,8 +1,10 @@
 // Tests the store's page. `src/app/tool-pages/load/store-page.test.ts` tests its state in more detail.
 import { readFileSync } from 'node:fs';
 import type { Locator, Page } from '@playwright/test';
+import { writeFile } from '#app/share/file.ts';
 import { decodeLoadTest, encodeLoadTest } from '#app/tool-pages/load/load-link.ts';
 import { specsOf, type LoadTest, type RunSpec } from '#app/tool-pages/load/load-test.ts';
+import { traceUntil } from '#model/trace.ts';
 import store from '#protocols/store/index.ts';
 import { reportOf, smallStoreTest } from '#testing/load-tests.ts';
 import { findingsLightAndDark } from './axe.ts';
@@ -184,4 +186,13 @@ test('an outage leads the page, is shaded and is where the run opens, also on a 
     await expect(region(page, 'Charts')).toHaveCount(0);
     expect(await page.locator('[data-page]').evaluate((main) => main.scrollWidth)).toBe(390);
   }
+});
+
+test('a file from store --save opens with its duration and warm-up', async ({ lab, page }) => {
+  const { scenario, duration, warmUp } = spec;
+  const saved = { trace: traceUntil(scenario, [], 0), position: 0, checksum: null, measure: { duration, warmUp } };
+  await lab.openAt(10);
+  await lab.drop('store.json', writeFile(store, saved));
+  await expect(page).toHaveURL(new RegExp(`#/store\\?for=${duration}&warmUp=${warmUp}&`));
+  await expectMeasured(page, reportOf(spec).checksum);
 });

@@ -49,6 +49,8 @@ export interface Start extends Omit<Experiment, 'id'> {
   readonly endsExactly?: boolean;
   /** It comes from a file or a link. */
   readonly isSaved?: true;
+  /** A file's description. */
+  readonly about?: string | undefined;
 }
 
 function measurableOf({ measurable, protocol }: ProtocolPlugin): Measurable {

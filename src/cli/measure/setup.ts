@@ -1,6 +1,7 @@
 /** Turns the flags into the runs to measure. */
 import { decodeLink } from '#app/share/codec.ts';
 import { startProblem } from '#app/share/start-problem.ts';
+import { repeatableActions } from '#app/tool-pages/load/load-link.ts';
 import { canonical } from '#base/fingerprint.ts';
 import { sweepRates } from '#checks/measure/sweep.ts';
 import { settingsIn, splitList, time, wholeNumber } from '#cli/arguments.ts';
@@ -70,14 +71,19 @@ export async function startOf(
   warnOfOldFormat(context, opened);
   warnOfCorrectedRun(context, opened, scenario, DEFAULT_DURATION_MS);
   if (query !== null) warnOfUnreadParts(context, typed, opened);
-  if (script.length > 0) context.warn(strings.scriptIgnored(script.length));
-  const [duration, warmUp] = [query?.get('for') ?? null, query?.get('warmUp') ?? null];
+  const actions = repeatableActions(script);
+  if (actions.length < script.length) context.warn(strings.stepsIgnored(script.length - actions.length));
+  const { about, measure } = opened.shared;
+  const duration = query?.get('for') ?? measure?.duration;
+  const warmUp = query?.get('warmUp') ?? measure?.warmUp;
   return {
-    scenario,
+    scenario:
+      actions.length === 0 ? scenario : { ...scenario, plan: [...scenario.plan, ...actions].sort(([a], [b]) => a - b) },
     until: Number(duration ?? DEFAULT_DURATION_MS),
-    endsExactly: duration !== null,
+    endsExactly: duration !== undefined,
     isSaved: true,
-    ...(warmUp !== null && { warmUp: Number(warmUp) }),
+    about,
+    ...(warmUp !== undefined && { warmUp: Number(warmUp) }),
   };
 }
 

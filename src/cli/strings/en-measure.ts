@@ -21,8 +21,8 @@ export const measureEnglish = {
     `measured ${formatNumber(done / 1_000)} of ${formatNumber(until / 1_000)} s`,
   batchProgress: (done: number, runs: number, share: number) =>
     `measured ${formatNumber(done)} of ${groupedQuantity(runs, 'run')} (${Math.floor(share * 100)}%)`,
-  scriptIgnored: (actions: number) =>
-    `a measured run uses only the plan, so it leaves out ${groupedQuantity(actions, 'manual action')} of the saved run`,
+  stepsIgnored: (actions: number) =>
+    `a measured run cannot repeat actions on single messages or timers, so it leaves out ${groupedQuantity(actions, 'manual action')} of the saved run`,
   sweepIgnores: (lines: number) =>
     `A sweep uses a steady load without later faults, so it left out ${groupedQuantity(lines, 'line')} of the plan.`,
   title: (name: string, load: string, duration: string, warmUp: string | null, seed: number, seeds: number) =>

@@ -12,9 +12,10 @@ import { assemble, checkedPlan } from '#app/share/scenario.ts';
 import type { LoadError } from '#app/share/strings/load-error.ts';
 import { explain } from '#app/share/strings/strings.ts';
 import { defaultWarmUp } from '#checks/measure/limits.ts';
+import { CATEGORY } from '#model/choice.ts';
 import type { PluginSource, ProtocolPlugin } from '#model/plugin.ts';
 import { sentence, type Sentence } from '#model/sentence.ts';
-import { traceUntil } from '#model/trace.ts';
+import { traceUntil, type Planned, type Scripted } from '#model/trace.ts';
 import {
   changedSetup,
   formatPlanLine,
@@ -46,6 +47,13 @@ export async function encodeLoadTest(
     fragment.replace(/&t=0$/, ''),
     ...(variants.length === 0 ? [] : [`v=${await packJson(variants)}`]),
   ].join('&');
+}
+
+/** The user's faults and commands as lines of a plan, which cannot repeat actions on single messages and timers. */
+export function repeatableActions(script: readonly Scripted[]): readonly Planned[] {
+  return script
+    .filter(([, , choice]) => CATEGORY[choice.type] !== 'step' && !('packet' in choice))
+    .map(([, at, choice]) => [at, choice]);
 }
 
 export interface LoadView {

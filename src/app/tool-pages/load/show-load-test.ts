@@ -4,11 +4,11 @@ import type { Lab } from '#app/lab.ts';
 import { canonical } from '#base/fingerprint.ts';
 import { defaultWarmUp } from '#checks/measure/limits.ts';
 import { capacityOf } from '#checks/measure/theory.ts';
-import { CATEGORY } from '#model/choice.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
-import type { Planned, Scenario } from '#model/trace.ts';
-import { DEFAULT_DURATION_MS, encodeLoadTest } from './load-link.ts';
+import type { Scenario } from '#model/trace.ts';
+import { DEFAULT_DURATION_MS, encodeLoadTest, repeatableActions } from './load-link.ts';
 import { loadPage } from './load-store.ts';
+import type { RunSpec } from './load-test.ts';
 
 /** A run is measured for at least this long after the last line of its plan. */
 const AFTER_PLAN_MS = 5_000;
@@ -28,14 +28,12 @@ function withLoad({ measurable }: ProtocolPlugin, scenario: Scenario): Scenario 
 
 /**
  * Returns to the test that the run is a second of, or else measures the run's scenario. `withActions` adds the user's
- * faults and commands to the plan. Actions on single messages and timers are left out, because a plan cannot repeat them.
+ * faults and commands to the plan.
  */
 export async function showLoadTest(lab: Lab, { withActions }: { readonly withActions: boolean }): Promise<void> {
   const { plugin, branch, branches } = lab.store.getState();
   const { scenario, origin } = withActions ? branch : branches[0]!;
-  const actions = (withActions ? branch.script : [])
-    .filter(([, , choice]) => CATEGORY[choice.type] !== 'step' && !('packet' in choice))
-    .map(([, at, choice]): Planned => [at, choice]);
+  const actions = withActions ? repeatableActions(branch.script) : [];
   const wanted = {
     ...(origin === undefined ? withLoad(plugin, scenario) : scenario),
     plan: [...scenario.plan, ...actions].sort(([a], [b]) => a - b),
@@ -53,4 +51,9 @@ export async function showLoadTest(lab: Lab, { withActions }: { readonly withAct
   const known = origin && measured?.runs.find((run) => run.spec.duration === duration);
   const spec = { scenario: wanted, duration, warmUp: known?.spec.warmUp ?? defaultWarmUp(plugin, wanted, duration) };
   lab.openDialog({ type, query: await encodeLoadTest(plugin, spec, rest) });
+}
+
+/** Opens a file that `store --save` wrote. */
+export async function showSavedTest(lab: Lab, plugin: ProtocolPlugin, spec: RunSpec): Promise<void> {
+  lab.openDialog({ type: loadPageOf(plugin.protocol.name), query: await encodeLoadTest(plugin, spec) });
 }

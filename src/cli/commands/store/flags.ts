@@ -56,7 +56,7 @@ export const STORE_FLAGS = {
     value: 'TIME',
     about: 'prints a link that opens this moment of the run; with --json, it replaces the field link',
   },
-  save: { value: 'FILE', about: 'also saves the settings and the plan as a scenario file' },
+  save: { value: 'FILE', about: 'also saves the settings, the plan, the duration and the warm-up as a scenario file' },
   csv: { about: 'prints CSV, with one row for every 100ms, every run of a sweep, or every test of the checklist' },
   json: JSON_FLAG,
 } as const satisfies FlagTable;

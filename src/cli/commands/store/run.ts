@@ -71,7 +71,7 @@ export async function runStore(given: Context, positionals: readonly string[], f
   warnOfIgnoredFlags(context, flags, [[['workers'], isOneRun && threads > 1, cli.ignored.oneRun]]);
   if (isOneRun) return printRun(context, plugin, start, expectations, flags);
   const { batch, setups } = batchOf(context, plugin, flags, start, expectations);
-  saveScenario(context, plugin, setups[0]!, flags);
+  saveSetup(context, plugin, setups[0]!, start, flags);
   const measure = (chosen: readonly MeasuredSetup[]) =>
     measureAll(context, plugin, chosen, threads, batch.points === null ? undefined : shortReport);
   if (flags.shard !== undefined) return printPart(context, plugin, flags.shard, { batch, setups }, measure);
@@ -111,11 +111,23 @@ function textIfFile(context: Context, path: string): string | null {
   }
 }
 
-function saveScenario(context: Context, plugin: ProtocolPlugin, { scenario }: MeasuredSetup, flags: StoreFlags): void {
+function saveSetup(
+  context: Context,
+  plugin: ProtocolPlugin,
+  setup: MeasuredSetup,
+  start: Start | undefined,
+  flags: StoreFlags,
+): void {
   if (flags.save === undefined) return;
-  checkOutputs(context, flags, { keeps: { save: (text) => survivesRewriting(text, Object.keys(flags)) } });
-  const shared = { trace: traceUntil(scenario, [], 0), position: 0, checksum: null };
-  saveOutput(context, 'save', flags.save, writeFile(plugin, shared));
+  checkOutputs(context, flags, { keeps: { save: (text) => survivesRewriting(text, Object.keys(flags), true) } });
+  const text = writeFile(plugin, {
+    trace: traceUntil(setup.scenario, [], 0),
+    position: 0,
+    checksum: null,
+    measure: { duration: setup.until, warmUp: setup.warmUp },
+    ...(start?.about !== undefined && { about: start.about }),
+  });
+  saveOutput(context, 'save', flags.save, text);
 }
 
 function printList(context: Context, { measurable }: ProtocolPlugin, flags: StoreFlags): number {
@@ -145,7 +157,7 @@ async function printRun(
   const setup = setupOf(context, plugin, flags, start, {});
   const at = flags.link === undefined ? undefined : time(context, '--link', flags.link);
   if (at !== undefined && at >= setup.until) throw new BadInput(strings.linkAfterEnd(flags.link!, setup.until));
-  saveScenario(context, plugin, setup, flags);
+  saveSetup(context, plugin, setup, start, flags);
   const moment = at === undefined ? undefined : await linkToTime(context, plugin, setup, at);
   if (moment !== undefined && flags.json !== true && expectations.length === 0) {
     context.write(`${moment}\n`);

@@ -159,6 +159,23 @@ test('a saved scenario file gives the same run, and options override it', async 
   expect((await run('mine --for 100ms --set shards=2', files)).out).toContain('2 shards of 3 copies, replication=zab');
 });
 
+test('a saved file keeps the duration, the warm-up and its description', async () => {
+  const files = { 'st.json': JSON.stringify({ consensusLab: 14, protocol: 'store', about: 'Mine.' }) };
+  const { out } = await run(
+    'st.json --users 2 --set shards=1 --for 800ms --warm-up 400ms --save st.json --json',
+    files,
+  );
+  expect(JSON.parse(files['st.json'])).toMatchObject({ about: 'Mine.', measure: { duration: 800, warmUp: 400 } });
+  expect((await run('st.json --json', files)).out).toBe(out);
+});
+
+test('the manual faults of a saved run are measured as lines of its plan', async () => {
+  const saved = { consensusLab: 14, protocol: 'store', settings: { shards: 1 } };
+  const files = { 'run.json': JSON.stringify({ ...saved, script: ['20 300ms crash s1a'] }), 'st.json': '' };
+  const { err } = await run('run.json --users 2 --for 500ms --save st.json', files);
+  expect([err, JSON.parse(files['st.json']).plan]).toEqual(['', ['300ms crash s1a']]);
+});
+
 sweep([
   ['p99<1s,mean>=1', 0],
   ['latency.p50<0.001s', 1],
