@@ -11,7 +11,7 @@ export interface Expressions {
 
 /** ShiViz's default expression. */
 export const DEFAULT_EXPRESSION = String.raw`(?<event>.*)\n(?<host>\S*) (?<clock>{.*})`;
-const GOVECTOR_EXPRESSION = String.raw`(?<host>\S*) (?<clock>{.*})\n(?<event>.*)`;
+export const GOVECTOR_EXPRESSION = String.raw`(?<host>\S*) (?<clock>{.*})\n(?<event>.*)`;
 /** The layouts of logs with vector clocks that are detected automatically. */
 export const KNOWN_EXPRESSIONS: readonly Expressions[] = [
   { lines: String.raw`^(?<timestamp>\d+) (?<event>.*)\n(?<host>\S*) (?<clock>{.*})`, executions: '' },
@@ -40,18 +40,18 @@ export const COLLECTED_LOG_EXPRESSIONS: readonly string[] = [
 export const EXECUTION_DELIMITER = '^=== (?<trace>.*) ===$';
 
 /**
- * The usual expressions of ShiViz have no anchor, so they take quadratic time on a long line that does not match.
- * These prefixes skip the positions at which no match can begin.
+ * What the usual expressions of ShiViz are compiled as. They have no anchor, so they would take quadratic time on a long line
+ * that does not match; a prefix skips the positions at which no match can begin. The line of a clock may also be padded.
  */
-const ANCHORS: ReadonlyMap<string, string> = new Map([
-  [DEFAULT_EXPRESSION, String.raw`(?:^|(?<=\})(?=[^}\n]*\n))`],
-  [GOVECTOR_EXPRESSION, String.raw`^(?=.*\}\n).*?(?<!\S)`],
+const COMPILED: ReadonlyMap<string, string> = new Map([
+  [DEFAULT_EXPRESSION, String.raw`(?:^|(?<=\})(?=[^}\n]*\n))(?<event>.*)\n[ \t]*(?<host>\S*)[ \t](?<clock>{.*})`],
+  [GOVECTOR_EXPRESSION, String.raw`^(?=.*\}[ \t]*\n).*?(?<!\S)(?<host>\S*)[ \t](?<clock>{.*})[ \t]*\n(?<event>.*)`],
 ]);
 
 /** Returns the source to compile. Named groups may be written as in Python and Go: `(?P<host>…)`. */
 export function toJavaScript(expression: string): string {
   const source = expression.replaceAll('(?P<', '(?<').replace(/\(\?P=(\w+)\)/g, String.raw`\k<$1>`);
-  return (ANCHORS.get(source) ?? '') + source;
+  return COMPILED.get(source) ?? source;
 }
 
 export function hasGroup(expression: string, group: string): boolean {

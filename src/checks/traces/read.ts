@@ -3,6 +3,7 @@ import { readEtcd } from './etcd.ts';
 import {
   DEFAULT_EXPRESSION,
   EXECUTION_DELIMITER,
+  GOVECTOR_EXPRESSION,
   hasGroup,
   KNOWN_EXPRESSIONS,
   type Expressions,
@@ -18,7 +19,7 @@ import { readServerLogs, type ServerLogs } from './server-logs/server-logs.ts';
 import { parseCounter, parseTimestamp } from './server-logs/timestamps.ts';
 import { readShiviz } from './shiviz.ts';
 import { readTlcJson, readTlcText } from './tlc.ts';
-import { filesOf, JoinedFiles, normalizeText, type TraceFile, type TraceInput } from './trace-file.ts';
+import { filesOf, JoinedFiles, normalizeText, withoutMarkdown, type TraceFile, type TraceInput } from './trace-file.ts';
 import type { ForeignTrace } from './trace.ts';
 import { TraceError, type TraceProblem } from './trace-error.ts';
 import { expressionsInHeader, traceKind, VECTOR_CLOCK } from './trace-kind.ts';
@@ -163,7 +164,7 @@ const TIME_FIRST = String.raw`^(?<time>\S+) (?<event>.*)$`;
 function detectLog(files: readonly TraceFile[], joined: JoinedFiles): Reading {
   const executions = new RegExp(EXECUTION_DELIMITER, 'm').test(joined.text) ? EXECUTION_DELIMITER : '';
   const mayHaveClocks = VECTOR_CLOCK.test(joined.text);
-  const clocked = mayHaveClocks ? bestWithClocks(joined, executions) : null;
+  const clocked = mayHaveClocks ? bestWithClocks(files, executions) : null;
   if (clocked?.unmatched === 0) return clocked.reading;
   const logs = catchProblem(() => readServerLogs(files));
   if ('kind' in logs) return clocked?.reading ?? { wrong: logs, expressions: null };
@@ -206,7 +207,10 @@ interface Candidate {
 }
 
 /** Returns null if no known expression finds vector clocks. JSON in a server's messages only looks like one. */
-function bestWithClocks(joined: JoinedFiles, executions: string): Candidate | null {
+function bestWithClocks(files: readonly TraceFile[], executions: string): Candidate | null {
+  const joined = new JoinedFiles(
+    files.map(({ path, text }) => ({ path, text: withoutMarkdown(text.split('\n')).join('\n') })),
+  );
   const candidates: Candidate[] = [];
   for (const { lines } of KNOWN_EXPRESSIONS) {
     const candidate = tryClocks(joined, { lines, executions });
@@ -215,7 +219,29 @@ function bestWithClocks(joined: JoinedFiles, executions: string): Candidate | nu
     candidates.push(candidate);
   }
   const [best = null] = candidates.sort((a, b) => b.events - a.events || a.unmatched - b.unmatched);
-  return candidates.find(({ reading, events }) => 'trace' in reading && events === best!.events) ?? best;
+  const valid = candidates.filter(({ reading, events }) => 'trace' in reading && events === best!.events);
+  const [first = best, second] = valid;
+  const isTie =
+    first?.reading.expressions?.lines === DEFAULT_EXPRESSION &&
+    second?.reading.expressions?.lines === GOVECTOR_EXPRESSION &&
+    first.unmatched === second.unmatched;
+  return isTie ? chooseLayout(first, second) : first;
+}
+
+/** The text of the first event in each log that GoVector writes. */
+const GOVECTOR_START = /\bInitialization Complete$/;
+
+/** A line above a log that has its clocks first looks the same as a line below a log that has its texts first. */
+function chooseLayout(textFirst: Candidate, clockFirst: Candidate): Candidate {
+  const startsAsGoVector = ({ reading }: Candidate): boolean =>
+    'trace' in reading && GOVECTOR_START.test(reading.trace.executions[0]!.events[0]!.title);
+  const assumed: TraceNote = { kind: 'clock-first', expression: DEFAULT_EXPRESSION };
+  return (
+    [clockFirst, textFirst].find(startsAsGoVector) ?? {
+      ...clockFirst,
+      reading: withNotes(clockFirst.reading, [assumed]),
+    }
+  );
 }
 
 function tryClocks(joined: JoinedFiles, expressions: Expressions): Candidate | null {

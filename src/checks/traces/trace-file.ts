@@ -21,10 +21,21 @@ const TERMINAL_CODE = new RegExp(String.raw`${ESCAPE}\[[\d;?]{0,40}[A-Za-z]`, 'g
 /** Returns the text with LF line endings and ordinary spaces, and without a byte order mark or colour codes. */
 export function normalizeText(text: string): string {
   const lines = text.includes('\n') ? text.replace(/\r{1,2}\n/g, '\n') : text.replaceAll('\r', '\n');
+  return withoutColours(lines.replace(/^\ufeff/, '')).replaceAll('\u00a0', ' ');
+}
+
+export function withoutColours(text: string): string {
+  return text.replace(TERMINAL_CODE, '');
+}
+
+const FENCE = /^(?:```|~~~)\w*\s*$/;
+
+/** Removes the marks of a quotation, and blanks code fences. */
+export function withoutMarkdown(lines: readonly string[]): readonly string[] {
+  const isQuoted = lines.every((line) => line.startsWith('>') || line.trim() === '');
   return lines
-    .replace(/^\ufeff/, '')
-    .replace(TERMINAL_CODE, '')
-    .replaceAll('\u00a0', ' ');
+    .map((line) => (isQuoted ? line.replace(/^(?:> ?)+/, '') : line))
+    .map((line) => (FENCE.test(line) ? '' : line));
 }
 
 export class JoinedFiles {

@@ -10,6 +10,8 @@ export type TraceNote =
   | { readonly kind: 'joined-logs'; readonly hosts: readonly string[]; readonly rest: string | null }
   /** All lines were given to one server, but `expression` would take `names` for the servers. */
   | { readonly kind: 'possible-hosts'; readonly names: readonly string[]; readonly expression: string }
+  /** The log also fits `expression`, which has each event's text above its vector clock. */
+  | { readonly kind: 'clock-first'; readonly expression: string }
   | { readonly kind: 'by-time' }
   /** No line has a timestamp. */
   | { readonly kind: 'no-time' }

@@ -1,4 +1,5 @@
 /** Splits a text that has several servers' logs: behind the file names of `grep`, or under headings such as those of `tail`. */
+import { withoutMarkdown } from '#checks/traces/trace-file.ts';
 import { findCollector } from './collectors.ts';
 import { splitRecords } from './json-records.ts';
 import { parseMessage } from './messages.ts';
@@ -7,6 +8,8 @@ import { LEVEL } from './timestamps.ts';
 export interface Section {
   /** The path or server that the text gives, or null for the lines that have none. */
   readonly name: string | null;
+  /** Set if a person typed the headings. One of them may then be missing, or may not have been recognised. */
+  readonly isPasted?: boolean;
   readonly texts: readonly string[];
   /** The number of each line in the whole text. */
   readonly lines: readonly number[];
@@ -18,7 +21,6 @@ type Labelled = readonly [name: string | null, text: string] | null;
 const LOG_PATH = /\.(?:log|out|err|txt|json|jsonl|ndjson|INFO)(?:[._-][\w.-]*)?$|\/(?:syslog|messages|log)[.\d]*$/;
 const GREP_PATH = /^((?:[A-Z]:\\)?[\p{L}\d_./~][\p{L}\d_./\\@+() -]{0,250}):/u;
 const RECORD_START = /^(?:\d+:)? {0,8}(?:\{"|\[?\d{4}[-/]\d\d[-/])/;
-const FENCE = /^(?:```|~~~)\w*\s*$/;
 const TAIL_HEADING = /^==> (.+) <==\s*$/;
 const NAME = String.raw`((?:node|server|member) \w{1,3}|[\w./@-]+)`;
 const HEADINGS: readonly RegExp[] = [
@@ -32,13 +34,16 @@ const LONGEST_HEADING = 120;
 const BANNER_LINES = 20;
 
 export function splitSections(all: readonly string[]): readonly Section[] {
-  const isQuoted = all.every((text) => text.startsWith('>') || text.trim() === '');
-  const texts = all
-    .map((text) => (isQuoted ? text.replace(/^(?:> ?)+/, '') : text))
-    .map((text) => (FENCE.test(text) ? '' : text));
+  const texts = withoutMarkdown(all);
   const records = splitRecords(texts);
   if (records !== null) return [{ name: null, ...records }];
-  const labelled = labelByPrefix(texts) ?? labelByHeading(texts);
+  const printed =
+    labelByPrefix(texts) ??
+    labelByHeading(
+      texts,
+      texts.map((text) => TAIL_HEADING.exec(text)?.[1]),
+    );
+  const labelled = printed ?? labelByHeading(texts, findTypedHeadings(texts));
   if (labelled === null) return [{ name: null, texts: withoutLineNumbers(texts), lines: texts.map((_, at) => at + 1) }];
   const sections = new Map<string | null, { texts: string[]; lines: number[] }>();
   for (const [index, label] of labelled.entries()) {
@@ -48,7 +53,12 @@ export function splitSections(all: readonly string[]): readonly Section[] {
     sections.get(name)!.texts.push(text);
     sections.get(name)!.lines.push(index + 1);
   }
-  return [...sections].map(([name, own]) => ({ ...own, name, texts: withoutLineNumbers(own.texts) }));
+  return [...sections].map(([name, own]) => ({
+    ...own,
+    name,
+    isPasted: printed === null,
+    texts: withoutLineNumbers(own.texts),
+  }));
 }
 
 function grepPathOf(text: string): string | null {
@@ -76,16 +86,9 @@ function labelByPrefix(texts: readonly string[]): readonly Labelled[] | null {
   return 2 * lines.filter(([name]) => name !== null).length > lines.length ? labelled : null;
 }
 
-function labelByHeading(texts: readonly string[]): readonly Labelled[] | null {
-  let names = texts.map((text) => TAIL_HEADING.exec(text)?.[1]);
-  if (names.every((name) => name === undefined)) {
-    names = texts.map((_, index) => typedHeadingAt(texts, index));
-    if (new Set(names.filter((name) => name !== undefined)).size < 2) return null;
-    // If the lines name their servers, headings separate something else. A bare number is that of the line.
-    const collector = findCollector(texts);
-    if (new Set(texts.flatMap((text) => collector?.(text)?.host ?? []).filter((host) => /\D/.test(host))).size > 1)
-      return null;
-  }
+/** `names` has the name in each line that is a heading. */
+function labelByHeading(texts: readonly string[], names: readonly (string | undefined)[]): readonly Labelled[] | null {
+  if (names.every((name) => name === undefined)) return null;
   let current: string | null = null;
   return texts.map((text, index) => {
     current = names[index] ?? current;
@@ -93,16 +96,39 @@ function labelByHeading(texts: readonly string[]): readonly Labelled[] | null {
   });
 }
 
-/** A heading that a person wrote, such as `logs from etcd-1:` or `### node 2`. A word on its own may be a server's output. */
-function typedHeadingAt(texts: readonly string[], index: number): string | undefined {
+/** A word on its own may be a server's output. It counts as a heading only if it is new and numbered like another heading. */
+function findTypedHeadings(texts: readonly string[]): readonly (string | undefined)[] {
+  const found = texts.map((_, index) => typedHeadingAt(texts, index));
+  const certain = new Set(found.flatMap((heading) => (heading?.isSetApart === true ? heading.name : [])));
+  const stemOf = (name: string): string => name.replace(/\d+/g, '0');
+  const stems = new Set([...certain].map(stemOf));
+  const names = found.map((heading, index) => {
+    if (heading === undefined || heading.isSetApart) return heading?.name;
+    const isInList = found[index - 1] !== undefined || found[index + 1] !== undefined;
+    return !isInList && !certain.has(heading.name) && stems.has(stemOf(heading.name)) ? heading.name : undefined;
+  });
+  if (new Set(names.filter((name) => name !== undefined)).size < 2) return [];
+  // If the lines name their servers, headings separate something else. A bare number is that of the line.
+  const collector = findCollector(texts);
+  const hosts = new Set(texts.flatMap((text) => collector?.(text)?.host ?? []).filter((host) => /\D/.test(host)));
+  return hosts.size > 1 ? [] : names;
+}
+
+/** A heading that a person may have written, such as `logs from etcd-1:`, `### node 2` or `zk3`. */
+function typedHeadingAt(
+  texts: readonly string[],
+  index: number,
+): { readonly name: string; readonly isSetApart: boolean } | undefined {
   const text = texts[index]!.trimEnd();
   if (text.length > LONGEST_HEADING || !/^\S/.test(text)) return undefined;
   const bare = text.replace(/^[-=#*[` ]+|[-=#*\]`:： ]+$/g, '').replace(/ \([\w ]+\)$/, '');
   const isSetApart = bare !== text || bare.includes('log') || (texts[index - 1] ?? '').trim() === '';
-  const name = isSetApart ? HEADINGS.map((pattern) => pattern.exec(bare)?.[1]).find(Boolean) : undefined;
+  const name = HEADINGS.map((pattern) => pattern.exec(bare)?.[1]).find(Boolean);
   if (name === undefined) return undefined;
   const below = texts.slice(index + 1, index + BANNER_LINES);
-  return below.some((line) => RECORD_START.test(line) || parseMessage(line).isRecord) ? name : undefined;
+  return below.some((line) => RECORD_START.test(line) || parseMessage(line).isRecord)
+    ? { name, isSetApart }
+    : undefined;
 }
 
 /** Removes the numbers of `grep -n`. Unlike hours, years and process ids, they rise with every line. */

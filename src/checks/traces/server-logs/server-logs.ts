@@ -27,7 +27,7 @@ export interface ServerLogs {
 /** Throws TraceError. */
 export function readServerLogs(files: readonly TraceFile[]): ServerLogs {
   const logs = parseLogs(files);
-  const { hostOf, notes: hostNotes } = chooseHosts(logs);
+  const { hostOf, notes: hostNotes } = withoutStrangers(logs, chooseHosts(logs));
   const pathOf = (file: number): string => (files.length === 1 ? '' : logs[file]!.path);
   const byExecution = new Map<string, LogEvent[]>();
   let continued = 0;
@@ -61,6 +61,7 @@ interface Log extends ParsedLog {
   readonly path: string;
   /** What names its server: the path, or the name of the section. */
   readonly label: string;
+  readonly isPasted: boolean;
 }
 
 function parseLogs(files: readonly TraceFile[]): readonly Log[] {
@@ -72,7 +73,7 @@ function parseLogs(files: readonly TraceFile[]): readonly Log[] {
     const sections = splitSections(all);
     const logs: Log[] = [];
     let remarks: readonly number[] = [];
-    for (const { name, texts, lines } of sections) {
+    for (const { name, isPasted = false, texts, lines } of sections) {
       const { entries, unmatched, isRecognized } = parseLog(texts);
       events += entries.length;
       if (events > TRACE_LIMITS.events) throw new TraceError({ kind: 'too-many', limit: TRACE_LIMITS.events });
@@ -82,6 +83,7 @@ function parseLogs(files: readonly TraceFile[]): readonly Log[] {
         logs.push({
           path,
           label: name === null ? path : files.length === 1 ? name : `${path}/${name}`,
+          isPasted,
           isRecognized,
           entries: entries.map((entry) =>
             entry.line === lines[entry.line - 1] ? entry : { ...entry, line: lines[entry.line - 1]! },
@@ -130,6 +132,26 @@ function chooseHosts(logs: readonly Log[]): Hosts {
     note.kind === 'hosts-from-paths' ? { ...note, hosts: note.hosts.filter((_, file) => usesPath[file]) } : note,
   );
   return { hostOf: ({ collected }, file) => collected.host ?? hosts[file]!, notes: named.has(null) ? used : [] };
+}
+
+/** A heading names only the first server below it. The ids in the lines show whether another one's log follows. */
+function withoutStrangers(logs: readonly Log[], { hostOf, notes }: Hosts): Hosts {
+  const moved = new Map<Entry, string>();
+  let rest: string | null = null;
+  for (const { path, entries, isPasted } of logs.length > 1 ? logs : []) {
+    const writers = (isPasted ? findWriters(entries) : null) ?? [];
+    const first = writers.findIndex((writer) => writer !== null);
+    for (const [at, writer] of writers.entries()) {
+      if (at > first && writer !== writers[first])
+        moved.set(entries[at]!, writer ?? (rest ??= hostsOfPaths([path]).hosts[0]!));
+    }
+  }
+  if (moved.size === 0) return { hostOf, notes };
+  const hosts = [...new Set(moved.values())].filter((host) => host !== rest);
+  return {
+    hostOf: (entry, file) => moved.get(entry) ?? hostOf(entry, file),
+    notes: [...notes, { kind: 'joined-logs', hosts, rest }],
+  };
 }
 
 /** A field that only some records have is more likely to name a peer than the writer. */

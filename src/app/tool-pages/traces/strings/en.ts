@@ -86,6 +86,8 @@ function noteText(note: TraceNote): string {
       return `The text was split into servers by the ids in its lines and where its timestamps start again: ${list(note.hosts)}${note.rest === null ? '' : `. Lines whose server is unknown are under ${note.rest}`}`;
     case 'possible-hosts':
       return `All lines were given to one server. If ${list(note.names)} are servers, use the expression ${note.expression}`;
+    case 'clock-first':
+      return `Each event’s text is assumed to be below its clock, as in GoVector. If it is above, use the expression ${note.expression}`;
     case 'by-time':
       return 'Lines were merged by timestamp, which assumes that the servers’ clocks agree';
     case 'no-time':

@@ -86,6 +86,8 @@ function noteText(note: TraceNote): string {
       return `已按各行中的 ID 和时间戳重新开始的位置把文本分给各节点：${list(note.hosts)}${note.rest === null ? '' : zh`。无法确定节点的行归在 ${note.rest} 下`}`;
     case 'possible-hosts':
       return zh`所有行都归到了同一个节点。如果 ${list(note.names)} 是节点，请使用表达式 ${note.expression}`;
+    case 'clock-first':
+      return zh`这里假定与 GoVector 一样，每个事件的文本在其向量时钟的下一行。如果在上一行，请使用表达式 ${note.expression}`;
     case 'by-time':
       return '日志已按时间戳合并，这里假定各节点的时钟一致';
     case 'no-time':
