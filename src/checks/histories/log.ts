@@ -2,22 +2,29 @@
  * Reads Jepsen's text logs. Events such as `INFO jepsen.util - 0 :invoke :read nil` may be mixed with other output, or
  * stand alone as in `history.txt`. Each has a process, type, f, value and optional error, separated by tabs or spaces.
  */
+import { withoutColours } from '#checks/traces/trace-file.ts';
 import type { Plain } from '#model/protocol.ts';
 import { NEMESIS, type EventType, type HistoryEvent } from './event.ts';
 import { printableText, transactionOf, ValueReader } from './values.ts';
 import { historyError } from './strings/strings.ts';
 
-/** The logger's prefix, such as `INFO  jepsen.util - ` or `… INFO [worker 1] jepsen.util: `. */
-const PREFIX = /^.*?\bjepsen\.(?:util|print)(?:\s+-|:)\s+/;
+/**
+ * The logger's prefix: `INFO  jepsen.util - ` in old logs, `… INFO [jepsen worker 1] jepsen.util: ` in `jepsen.log`, and
+ * `INFO […] jepsen worker 1 - jepsen.util ` in a terminal.
+ */
+const PREFIX = /^.*?\bjepsen\.(?:util|print)(?:\s+-|:)?\s+/;
+const TEST_START = /\bjepsen\.core(?:\s+-|:)?\s+Running test\b/;
 /** A process followed by a type. No other log output starts like this. */
 const BEGIN = /^(\d+|:nemesis)\s+:\w+(?:\s|$)/;
 const EVENT = /^(\d+|:nemesis)\s+:(invoke|ok|fail|info)\s+:(\S+)(?:\s+(.*))?$/;
+const ANY_EVENT = new RegExp(
+  String.raw`(?:${PREFIX.source}|^)(?:\d+|:nemesis)[ \t\xa0]+:(?:invoke|ok|fail|info)[ \t\xa0]+:\S`,
+  'm',
+);
 
 /** True if any line is an event. */
 export function isLog(text: string): boolean {
-  return /^(?:.*?\bjepsen\.(?:util|print)(?:\s+-|:)\s+)?(?:\d+|:nemesis)[ \t]+:(?:invoke|ok|fail|info)[ \t]+:\S/m.test(
-    text,
-  );
+  return ANY_EVENT.test(withoutColours(text));
 }
 
 /** Reads a log's events, and yields the number of characters read so far. Throws a TextError for a malformed event. */
@@ -27,13 +34,18 @@ export function* readingLog(
   const events: HistoryEvent[] = [];
   const places: number[] = [];
   const asked = new Map<number | string, Plain>();
-  const lines = text.replace(/^\ufeff/, '').split(/\r\n?|\n/);
+  const lines = withoutColours(text)
+    .replace(/^\ufeff/, '')
+    .split(/\r\n?|\n/);
   const chatty = lines.some((line) => PREFIX.test(line));
   let read = 0;
+  let nextTest: number | undefined;
   for (const [at, line] of lines.entries()) {
     yield (read += line.length + 1);
     const said = chatty ? saidIn(line) : line.trim();
+    if (said === null && events.length > 0 && TEST_START.test(line)) nextTest ??= at + 1;
     if (said === null || said === '') continue;
+    if (nextTest !== undefined) throw historyError(nextTest, (strings) => strings.anotherTest);
     const event = eventOf(said, events.length, at + 1, asked);
     if (event.type === 'invoke') asked.set(event.process, event.value);
     events.push(event);

@@ -110,6 +110,8 @@ function recognised(text: string): HistoryFormat | null {
   if (isPorcupine(text)) return 'porcupine';
   const begin = text.slice(0, LOOK).replace(/^(?:[\s,\ufeff]|;.*)+/, '');
   if (/^\[?[\s,]*\{\s*"/.test(begin)) return begin.startsWith('[') ? 'json' : 'jsonl';
+  // A log may begin with a prompt or a timestamp in brackets.
+  if (/^[[(]\w/.test(begin) && isLog(text)) return 'jepsen-text';
   if (/^(?:[[({]|#[\w._])/.test(begin)) return 'edn';
   return isLog(text) ? 'jepsen-text' : null;
 }

@@ -75,6 +75,7 @@ export const historyErrorsEnglish = {
   noProcess: (found: string | null) =>
     `${found === null ? 'the process is missing' : `${found} is not a process`}; write a whole number, or nemesis`,
   noFunction: `the operation (f) is missing; an event is ${EVENT}`,
+  anotherTest: 'another test starts here; check the output of each test separately',
   notALogLine: (text: string) =>
     `'${text}' is not an event; write process, :type, :f and value, as in 0 :invoke :read nil`,
   trailing: (text: string) => `'${text}' follows the end of the value; only one value is expected`,

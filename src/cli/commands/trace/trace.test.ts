@@ -11,6 +11,19 @@ const FILES = {
 };
 const call = (line: string) => commandLine(line, { plugins, files: { ...FILES } });
 
+test('the output of Jepsen is a log as well as a history', async () => {
+  const line = (event: string): string => `INFO [2024-03-01 09:00:01,100] jepsen worker 0 - jepsen.util 0 ${event}\n`;
+  const files = { 'out.log': line(':invoke :read nil') + line(':ok :read nil') };
+  expect(await commandLine('trace out.log', { files })).toMatchObject({
+    code: 0,
+    out: expect.stringContaining(':ok :read'),
+  });
+  expect(await commandLine('check out.log', { files })).toMatchObject({
+    code: 0,
+    out: expect.stringContaining('jepsen-text'),
+  });
+});
+
 test('a log with vector clocks is printed as text, NDJSON, JSON or a diagram', async () => {
   expect(await call('trace talk.log')).toMatchObject({
     code: 0,

@@ -8,6 +8,8 @@ import { textOfFileOrLog } from '#app/site/files/log-files.ts';
 import { replayWithMoments } from '#app/share/replaying.ts';
 import { explain } from '#app/share/strings/strings.ts';
 import { matchName } from '#base/names.ts';
+import { isLog as isJepsenLog } from '#checks/histories/log.ts';
+import { traceKind } from '#checks/traces/trace-kind.ts';
 import { warnOfIgnoredFlags } from '#cli/ignored-flags.ts';
 import { badInputOf, withSuggestion } from '#library/input.ts';
 import { RunRecord } from '#library/record.ts';
@@ -119,10 +121,10 @@ function* eventObjects(run: Run): Generator<object> {
   for (const event of run.events) yield eventObject(run, event);
 }
 
-/** Whether the text is a trace from another tool, or a log in an unknown format. */
+/** Whether the text is a trace from another tool, or a log in an unknown format. Jepsen's own log is also a history. */
 function isForeign(text: string): boolean {
   const kind = fileKindOf(text);
-  return kind === 'trace' || kind === 'log';
+  return kind === 'trace' || kind === 'log' || (kind === 'history' && isJepsenLog(text) && traceKind(text) === 'log');
 }
 
 function formatOf(source: Pick<PluginSource, 'formats'>, typed: string): string {

@@ -60,6 +60,7 @@ export const table = translate<typeof historyErrorStrings>('historyError', {
   noProcess: (found) =>
     zh`${found === null ? '缺少 process 字段' : zh`${found} 不是有效的进程号`}，请写成整数或 nemesis`,
   noFunction: `缺少操作（f），事件应形如 ${EVENT}`,
+  anotherTest: '从这里开始是另一次测试，请分别检查每次测试的输出',
   notALogLine: (text) => `“${text}”不是有效的事件，请依次写出进程、:type、:f 和值，例如 0 :invoke :read nil`,
   trailing: (text) => `值的后面多了“${text}”，这里只能有一个值`,
   unclosed: (bracket) => `这个“${bracket}”没有闭合`,
