@@ -4,12 +4,15 @@
  * `get('x') -> '1'` or by the test's own input and output fields.
  */
 import { stringOrJson } from '#base/value-text.ts';
+import { sameValue } from '#checks/linearizability/model.ts';
 import { versionedKeyValue } from '#checks/linearizability/models/versioned.ts';
 import type { Plain } from '#model/protocol.ts';
 import type { Sentence } from '#model/sentence.ts';
 import {
   fieldName,
+  isMap,
   isZero,
+  READS,
   type EventType,
   type Fields,
   type HistoryEvent,
@@ -18,7 +21,7 @@ import {
 } from './event.ts';
 import { described, isDefaultDescription } from './porcupine-description.ts';
 import { findVersions, operationsFromFields, type Exchange } from './porcupine-fields.ts';
-import { fieldsOf, type PorcupineOperation } from './porcupine-operation.ts';
+import { fieldsOf, INDETERMINATE, type PorcupineOperation } from './porcupine-operation.ts';
 import {
   countPartitions,
   explainedOperations,
@@ -136,8 +139,9 @@ function drawnHistory(
   notes: readonly Sentence[],
 ): ReadEvents {
   const drawn = partitions.flatMap((partition, key) =>
-    partition.map(({ clientid = 0, start = null, end = null, description = '' }) => ({
+    partition.map(({ clientid = 0, start = null, end = null, originalend = end, description = '' }) => ({
       timing: timingOf(clientid, start, end),
+      isEndless: isInfinity(originalend),
       text: stringOrJson(description),
       key,
     })),
@@ -155,7 +159,11 @@ function drawnHistory(
       ? history
       : { ...history, pageResult: { ...countPartitions(checked), explained: new Set() } };
   }
-  const operations = drawn.map(({ timing, text }): Timed => ({ ...timing, ...described(text) }));
+  const operations = drawn.map(({ timing, isEndless, text }): Timed => {
+    const operation = described(text);
+    const hasResult = operation.type === 'ok' && READS.has(operation.f) && !isZero(operation.answered);
+    return { ...timing, ...operation, ...(isEndless && !hasResult && { ...INDETERMINATE, return: null }) };
+  });
   // A test may partition by a key that its descriptions leave out.
   const lacksKeys = partitions.length > 1 && operations.every(({ key }) => key === undefined);
   return {
@@ -207,8 +215,24 @@ function wholeOperation({
   input = null,
   output = null,
 }: Fields): Timing & Exchange {
-  const timing = timingOf(clientid, call, end);
+  const timing = timingOf(clientid, call, isInfinity(end) && isEmptyOutput(input, output) ? null : end);
   return { ...timing, input, output: timing.return === null ? undefined : output };
+}
+
+/** The largest integers of 32 bits and of a double. */
+const LARGEST_INTEGERS = [2 ** 31 - 1, 2 ** 32 - 1, Number.MAX_SAFE_INTEGER];
+/** Half of the largest 64-bit integer. As Unix time in nanoseconds, this is in the year 2116. */
+const FAR_FUTURE = 2 ** 62;
+
+/** Porcupine has no pending operations, so tests let a call that timed out return at the largest possible time. */
+function isInfinity(time: Plain): boolean {
+  return Number(time) >= FAR_FUTURE || LARGEST_INTEGERS.includes(Number(time));
+}
+
+/** True for Go's zero value. An output may repeat fields of its input, such as the key. */
+function isEmptyOutput(input: Plain, output: Plain): boolean {
+  if (!isMap(input) || !isMap(output)) return isZero(output);
+  return Object.entries(output).every(([name, value]) => isZero(value) || sameValue(value, input[name] ?? null));
 }
 
 /** Tests mark an operation that never returned with a return time before its call, usually 0 or -1. */
