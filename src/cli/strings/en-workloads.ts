@@ -18,6 +18,7 @@ export const workloadEnglish = {
     nothingAnswered: 'no request got a reply',
     nothingSucceeded: 'no operation succeeded',
     neverSucceeded: (type: string, count: number) => `no ${type} succeeded (${count} requested)`,
+    onlyWrites: 'no read or cas succeeded',
     notRead: (servers: readonly string[]) => `no final read of ${servers.join(', ')} got a reply`,
     shareNotChecked: 'the run ended before its availability was checked',
     malformed: (count: number) => `${quantity(count, 'reply was', 'replies were')} malformed and could not be checked`,

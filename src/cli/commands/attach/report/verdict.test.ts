@@ -189,6 +189,17 @@ test('a live run stops at an anomaly, which is recorded at its event', async () 
   expect((await verdictOf(live.branch)).lines.filter((line) => line.startsWith('FAIL'))).toHaveLength(1);
 });
 
+test('a lin-kv run passes only once a read has observed the writes', async () => {
+  const session = await startedSession(programs.proxy('lin-kv'), '-w', 'lin-kv');
+  const headlineAfter = async (request: string): Promise<string> => {
+    await commands(session, `request c1>n0 ${request}`);
+    await onTestClock(session.live.wait(1_000));
+    return (await verdictOf(session.live.branch)).lines[0]!;
+  };
+  expect(await headlineAfter('write 0 1')).toBe('undecided: no read or cas succeeded');
+  expect(await headlineAfter('read 1')).toMatch(/^pass/);
+});
+
 test('transactions that write a value twice are reported as impossible to check', async () => {
   const session = await startedSession(programs.localTransactions(), '-w', 'txn-rw-register');
   await commands(session, 'request c1>n0 txn w 1 5', 'request c2>n0 txn w 1 5');
