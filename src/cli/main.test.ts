@@ -89,7 +89,10 @@ test(
   () => {
     const here = join(folder, 'here');
     mkdirSync(here);
-    const history = (name: string) => `{"process":0,"type":"invoke","f":"write","value":"${name}"}\n`;
+    const history = (value: string) =>
+      ['write', 'read']
+        .flatMap((f) => ['invoke', 'ok'].map((type) => `${JSON.stringify({ process: 0, type, f, value })}\n`))
+        .join('');
     writeFileSync(join(here, 'package.json'), history('a'));
     writeFileSync(join(here, 'latin.jsonl'), Buffer.from(history('Zoë'), 'latin1'));
     writeFileSync(join(here, 'wide.jsonl'), Buffer.from(`\ufeff${history('Zoë')}`, 'utf16le'));

@@ -82,7 +82,7 @@ export interface CheckDetails {
     readonly count: number;
     readonly text: string;
   }[];
-  /** Present if the history passes only because its reads of null were not checked. */
+  /** Present if there is no verdict because the history passes only if its reads of nil are not checked. */
   readonly failsWithNullReads?: true;
   /** Options that would check more, or that the caller may have intended. Each has been tried. An initial value is given as JSON. */
   readonly suggestions: readonly {

@@ -29,7 +29,7 @@ export function checkText(text: unknown, { format, budget, key, ignore, ...rest 
     const findings = transactions === null ? null : findingsOf(transactions, history);
     const isEmpty = coverage.isEmpty || lacksEvidence(outcome);
     const undecided = doubtOf(outcome) ?? (isEmpty ? 'nothing-to-judge' : 'limit');
-    const reason = verdict === false ? 'violation' : verdict === true && !isEmpty ? 'passed' : undecided;
+    const reason = verdict === false ? 'violation' : verdict === true ? 'passed' : undecided;
     return {
       ok: reason === 'passed',
       reason,
@@ -46,8 +46,10 @@ export function checkText(text: unknown, { format, budget, key, ignore, ...rest 
 }
 
 /** Why the checker's verdict was withheld, if it was. */
-export function doubtOf({ unusedFields, porcupine }: HistoryAnswer): 'unused-fields' | 'porcupine-disagrees' | null {
-  return unusedFields.length > 0 ? 'unused-fields' : porcupine?.disagreement ? 'porcupine-disagrees' : null;
+export function doubtOf(answer: HistoryAnswer): 'unused-fields' | 'nil-reads' | 'porcupine-disagrees' | null {
+  if (answer.unusedFields.length > 0) return 'unused-fields';
+  if (answer.failsWithNullReads) return 'nil-reads';
+  return answer.porcupine?.disagreement ? 'porcupine-disagrees' : null;
 }
 
 /** True if the verdict is unknown because the history shows too little, and not because a limit was reached. */

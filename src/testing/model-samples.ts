@@ -215,6 +215,24 @@ function bankSample(allowsNegative: boolean): Sample {
 const queueRequest = (rng: Rng, operation: number): RequestedOperation =>
   rng.once(2) ? { f: 'enqueue', asked: operation } : { f: 'dequeue', asked: null };
 
+const registersSample: Sample = {
+  request: (rng) => ({
+    f: 'txn',
+    asked: rng.once(2)
+      ? [
+          ['read', 'x', null],
+          ['read', 'y', null],
+        ]
+      : [
+          ['write', 'x', rng.below(3)],
+          ['write', 'y', rng.below(3)],
+          ['read', 'x', null],
+        ],
+  }),
+  object: () => registersObject(false),
+  broken: () => registersObject(true),
+};
+
 export const SAMPLES: { readonly [model: string]: Sample } = {
   register: { request: registerRequest, object: () => registerObject(false), broken: () => registerObject(true) },
   'cas-register': { request: casRequest, object: () => registerObject(false), broken: () => registerObject(true) },
@@ -243,23 +261,7 @@ export const SAMPLES: { readonly [model: string]: Sample } = {
     object: () => lockObject(false),
     broken: () => lockObject(true),
   },
-  'multi-register': {
-    request: (rng) => ({
-      f: 'txn',
-      asked: rng.once(2)
-        ? [
-            ['read', 'x', null],
-            ['read', 'y', null],
-          ]
-        : [
-            ['write', 'x', rng.below(3)],
-            ['write', 'y', rng.below(3)],
-            ['read', 'x', null],
-          ],
-    }),
-    object: () => registersObject(false),
-    broken: () => registersObject(true),
-  },
+  'multi-register': registersSample,
   set: {
     request: (rng) => (rng.once(2) ? { f: 'read', asked: null } : { f: 'add', asked: rng.below(5) }),
     object: () => setObject(false),
@@ -341,4 +343,6 @@ export const SAMPLES: { readonly [model: string]: Sample } = {
     object: () => versionedRegisterObject(false),
     broken: () => versionedRegisterObject(true),
   },
+  'knossos-register': { request: casRequest, object: () => registerObject(false), broken: () => registerObject(true) },
+  'knossos-multi-register': registersSample,
 };

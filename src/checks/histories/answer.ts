@@ -1,14 +1,15 @@
 /**
  * Answers a question about a history. The command line, the library and the page all report this result. It adds two things
  * to the checker's verdict: the fields on which the verdict might depend, and other options, each of which has been tried.
- * It withholds a verdict that contradicts the result in a Porcupine page, unless the user has named the model.
+ * It withholds a pass that rests on no result or on unchecked reads of nil, and a verdict that contradicts the result in a
+ * Porcupine page, unless the user has named the model.
  */
 import { DEFAULT_CONFIGURATIONS, type CheckOptions } from '#checks/linearizability/check.ts';
-import { strictCasRegister } from '#checks/linearizability/models/registers.ts';
 import type { HistoryVerdict } from '#checks/linearizability/result.ts';
 import { TextError, type Sentence } from '#model/sentence.ts';
-import { checkingHistory, type HistoryOutcome } from './check-history.ts';
+import { checkingHistory, isVacuous, withoutVerdict, type HistoryOutcome } from './check-history.ts';
 import { chooseChecker, type CheckerChoice, type Source } from './choose-checker.ts';
+import { skipsNilReads } from './coverage.ts';
 import { fieldName, type ReadEvents } from './event.ts';
 import { contradictsPage, describeResult, withPageResult } from './porcupine-result.ts';
 import { applyQuestion, includesField, type Question } from './question.ts';
@@ -32,7 +33,7 @@ export interface HistoryAnswer extends HistoryOutcome {
   /** The fields because of which the verdict is unknown. */
   readonly unusedFields: readonly UnusedField[];
   readonly suggestions: readonly Suggestion[];
-  /** Present if the history passes only because its reads of null were not checked. */
+  /** Present if the verdict is unknown because the history passes only if its reads of nil are not checked. */
   readonly failsWithNullReads?: true;
   /** Present if the history comes from a page that holds Porcupine's own result. */
   readonly porcupine?: {
@@ -77,8 +78,11 @@ function* deciding(read: History, question: Question, options: CheckOptions): Ge
   const isInDoubt = first.unusedFields.length > 0 && !isViolated;
   const disagrees = isContradicted && !isInDoubt;
   const names = [...new Set([...ignored, ...(isInDoubt ? [] : first.unusedFields.map(({ name }) => name))])];
-  const answer = {
-    ...(isInDoubt || disagrees ? withoutVerdict(first) : first),
+  const isWithheld = isInDoubt || disagrees || isVacuous(first);
+  const withNilReads = isWithheld ? true : yield* checkingNilReads(read, question, options, first);
+  const answer: Omit<HistoryAnswer, 'suggestions'> = {
+    ...(isWithheld || withNilReads !== true ? withoutVerdict(first) : first),
+    ...(withNilReads === false && { failsWithNullReads: true }),
     unusedFields: isInDoubt ? first.unusedFields : [],
     ...reportPage(read, disagrees ? verdict : null),
     coverage: {
@@ -90,13 +94,19 @@ function* deciding(read: History, question: Question, options: CheckOptions): Ge
   const candidates = isInDoubt
     ? fieldCandidates(first.history, first.choice, first.unusedFields, question, MOST_KEYS)
     : [...otherCandidates(first.choice, first, question), ...(disagrees ? [ownVerdictCandidate(first.choice)] : [])];
-  const { suggestions, passing } = yield* tried(candidates, trial);
-  const skipsNullReads =
-    answer.checkResult.verdict === true && first.coverage.causes.some(({ kind }) => kind === 'nil-read');
-  // The strict register may also fail because of a compare-and-set, so only a pass settles the matter.
-  if (!skipsNullReads || passing.includes(strictCasRegister.name)) return { ...answer, suggestions };
-  const stricter = yield* trialOf({ ...read, checksNullReads: true }, question, options, steps)({});
-  return { ...answer, suggestions, ...(stricter?.verdict === false && { failsWithNullReads: true }) };
+  return { ...answer, suggestions: yield* tried(candidates, trial) };
+}
+
+/** The verdict if the reads of nil that a pass has skipped are checked too. True if there is no such pass. */
+function* checkingNilReads(
+  read: History,
+  question: Question,
+  options: CheckOptions,
+  { choice, checkResult, coverage }: Pick<Attempt, 'choice' | 'checkResult' | 'coverage'>,
+): Generator<number, HistoryVerdict> {
+  if (checkResult.verdict !== true || !skipsNilReads(coverage)) return true;
+  const stricter = yield* attempting(read, { ...question, model: choice.model!.checkedAs }, options);
+  return stricter.checkResult.verdict;
 }
 
 function reportPage({ pageResult }: History, withheld: HistoryVerdict | null): Pick<HistoryAnswer, 'porcupine'> {
@@ -153,9 +163,8 @@ function trialOf(read: History, question: Question, options: CheckOptions, steps
       for (let next = work.next(); ; next = work.next()) {
         if (next.done !== true) yield steps;
         else {
-          const { checkResult, coverage, unusedFields, isContradicted } = next.value;
-          const verdict =
-            isContradicted || (checkResult.verdict === true && coverage.isEmpty) ? 'unknown' : checkResult.verdict;
+          const { checkResult, unusedFields, isContradicted } = next.value;
+          const verdict = isContradicted || isVacuous(next.value) ? 'unknown' : checkResult.verdict;
           return { verdict, isSettled: unusedFields.length === 0 };
         }
       }
@@ -181,36 +190,13 @@ function* isViolatedAnyway(
   return true;
 }
 
-function withoutVerdict<A extends HistoryOutcome>(outcome: A): A {
-  const { checkResult, transactions } = outcome;
-  const { operations, steps } = checkResult;
-  return {
-    ...outcome,
-    checkResult: { verdict: 'unknown', operations, order: null, firstBad: null, steps },
-    transactions: transactions && {
-      ...transactions,
-      verdict: 'unknown',
-      counts: [],
-      anomalies: [],
-      not: [],
-      alsoNot: [],
-    },
-  };
-}
-
-/** `passing` has the values of the options with which the history passes. */
-function* tried(
-  candidates: readonly Candidate[],
-  trial: Trial,
-): Generator<number, { suggestions: readonly Suggestion[]; passing: readonly string[] }> {
-  const passing: string[] = [];
+function* tried(candidates: readonly Candidate[], trial: Trial): Generator<number, readonly Suggestion[]> {
   const suggestions: Suggestion[] = [];
   for (const { option, value, change = { [option]: value }, mustPass, reason } of candidates) {
     const found = yield* trial(change);
     if (found === null || (mustPass && found.verdict !== true)) continue;
     const passes = found.isSettled && found.verdict !== 'unknown' ? found.verdict : null;
-    if (passes === true) passing.push(value);
     suggestions.push({ option, value, reason: historyNote((strings) => reason(strings.suggestions, passes)) });
   }
-  return { suggestions, passing };
+  return suggestions;
 }

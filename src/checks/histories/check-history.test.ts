@@ -80,22 +80,22 @@ test.each<readonly [string, ...string[]]>([
 });
 
 describe('what the verdict rests on', () => {
-  test('a read of nil passes as in Knossos, but is counted, and the model that checks it is named', () => {
+  test('the register of Knossos counts the reads of nil that it skips, and names the model that checks them', () => {
     const lost = serial('write 1', 'read nil -> nil', 'fail write 2', 'info write 3');
-    const outcome = run(lost);
+    const outcome = run(lost, { model: 'knossos-register' });
     expect(outcome.coverage).toMatchObject({
       operations: 4,
       unchecked: 3,
       isEmpty: false,
-      reason: { en: 'the operations are write and read' },
+      reason: { en: 'it was requested' },
     });
     expect(outcome.coverage.causes.map(({ kind }) => kind)).toEqual(['nil-read', 'failed', 'indeterminate']);
     expect([outcome.summary, suggested(outcome), assumed(outcome)]).toEqual([
-      'cas-register true',
-      ['model cas-register-strict'],
+      'knossos-register unknown',
+      ['model cas-register'],
       'the initial value is nil',
     ]);
-    expect(run(lost, { model: 'cas-register-strict' }).summary).toBe('cas-register-strict false');
+    expect(run(lost).summary).toBe('cas-register false');
   });
 
   test('there is nothing to check if no operation succeeded', () => {
@@ -121,7 +121,8 @@ describe('what the verdict rests on', () => {
 
   test('a cas that could not connect has seen nothing, even for the strict model', () => {
     const verdict = (error: string) =>
-      run(serial('write 1', `fail cas [1 2] -> [1 2] ${error}`), { model: 'cas-register-strict' }).checkResult.verdict;
+      run(serial('write 1', `fail cas [1 2] -> [1 2] ${error}`, 'read nil -> 1'), { model: 'cas-register-strict' })
+        .checkResult.verdict;
     expect([verdict(':connection-refused'), verdict('[:precondition-failed "no"]'), verdict('')]).toEqual([
       true,
       false,
@@ -264,7 +265,8 @@ describe('Porcupine', () => {
   });
 
   test('a read of nothing is checked, and a read that failed is not', () => {
-    const after = (output: Plain) => run(porcupine([{ Op: 'write', Value: 1 }, {}], [{ Op: 'read' }, output])).summary;
+    const after = (output: Plain) =>
+      run(porcupine([{ Op: 'write', Value: 1 }, {}], [{ Op: 'read' }, output], [{ Op: 'read' }, 1])).summary;
     expect(after({ Exists: false, Value: 0 })).toBe('cas-register-strict false');
     expect(after({ Err: 'ErrWrongLeader', Value: 0 })).toBe('cas-register-strict true');
     expect(after([7])).toBe('cas-register-strict false');

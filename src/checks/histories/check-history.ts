@@ -15,6 +15,28 @@ export interface HistoryOutcome {
   readonly coverage: Coverage;
 }
 
+export function withoutVerdict<A extends HistoryOutcome>(outcome: A): A {
+  const { checkResult, transactions } = outcome;
+  const { operations, steps } = checkResult;
+  return {
+    ...outcome,
+    checkResult: { verdict: 'unknown', operations, order: null, firstBad: null, steps },
+    transactions: transactions && {
+      ...transactions,
+      verdict: 'unknown',
+      counts: [],
+      anomalies: [],
+      not: [],
+      alsoNot: [],
+    },
+  };
+}
+
+/** A history in which nothing can be checked satisfies every model, which is not a pass. */
+export function isVacuous({ checkResult, coverage }: HistoryOutcome): boolean {
+  return checkResult.verdict === true && coverage.isEmpty;
+}
+
 /** Yields the number of configurations so far. Throws a TextError if the checker cannot interpret the history. */
 export function* checkingHistory(
   history: ReadEvents,

@@ -1,5 +1,4 @@
 /** Chooses the model and the consistency by which a history is checked: those requested, or those that its operations suggest. */
-import { withNullReadsChecked } from '#checks/linearizability/models/null-reads.ts';
 import { CONSISTENCIES, INVARIANTS, type Consistency, type InvariantName } from '#checks/linearizability/result.ts';
 import { sameValue, type Model } from '#checks/linearizability/model.ts';
 import { strictCasRegister } from '#checks/linearizability/models/registers.ts';
@@ -49,16 +48,13 @@ export interface WorkloadChoice extends Choice {
 export type CheckerChoice = ModelChoice | WorkloadChoice;
 
 /** What the reader knows about a history. */
-export type Source = Partial<Pick<ReadHistory, 'format' | 'isLongFork' | 'defaults'>> & {
-  /** Checks a register's reads of null, whatever the format and the model. */
-  readonly checksNullReads?: true;
-};
+export type Source = Partial<Pick<ReadHistory, 'format' | 'isLongFork' | 'defaults'>>;
 
 /** Throws a TextError if a name does not exist, or if the model cannot interpret the history. */
 export function chooseChecker(
   events: readonly HistoryEvent[],
   { model: asked, consistency, initial, returns }: Question = {},
-  { format, isLongFork, defaults = {}, checksNullReads }: Source = {},
+  { format, isLongFork, defaults = {} }: Source = {},
 ): CheckerChoice {
   const name = asked ?? defaults.model;
   refuseUnsupported(name ?? (isLongFork ? 'long-fork' : undefined));
@@ -83,10 +79,8 @@ export function chooseChecker(
     };
   }
   const found = modelFor(events, name);
-  const isJson = format === 'json' || format === 'jsonl';
-  const usual = checksNullReads || (name === undefined && isJson) ? withNullReadsChecked(found) : found;
-  const isStrict = name === undefined && usual.name === 'cas-register' && format === 'porcupine';
-  const started = withInitialValue(isStrict ? strictCasRegister : usual, initial);
+  const isStrict = name === undefined && found.name === 'cas-register' && format === 'porcupine';
+  const started = withInitialValue(isStrict ? strictCasRegister : found, initial);
   const model = returns === undefined ? started : withResults(started, events, returns);
   const meant = consistenciesOf(model).find((one) => one === defaults.consistency);
   const choice = checkerFor(events, model, consistency ?? meant);

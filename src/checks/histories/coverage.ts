@@ -42,7 +42,7 @@ export function modelCoverage({ notes = [] }: ReadEvents, choice: ModelChoice): 
   const causeOf = (operation: Operation): UncheckedKind | null => {
     if (isDropped(model, operation) || (operation.outcome === 'fail' && operation.f !== 'cas')) return 'failed';
     if (operation.outcome === 'unknown') return 'indeterminate';
-    if (!model.checksNullReads && isNilRead(model.name, operation)) return 'nil-read';
+    if (model.checkedAs !== undefined && isNilRead(operation)) return 'nil-read';
     if (consistency === 'convergent' && operation.f === 'read' && !finals.has(operation)) return 'non-final-read';
     return consistency === 'constant-total' && operation.f === 'transfer' ? 'transfer' : null;
   };
@@ -102,17 +102,15 @@ function sentencesOf(assumptions: readonly (Assumption | false)[]): readonly Sen
     .filter(({ en }) => en !== '');
 }
 
-/** Knossos' registers accept a read of nil in every state. */
-function isNilRead(model: string, { f, answered }: Operation): boolean {
-  if (model === 'register' || model === 'cas-register') return f === 'read' && answered === null;
-  if (model !== 'multi-register') return false;
+export function skipsNilReads({ causes }: Coverage): boolean {
+  return causes.some(({ kind }) => kind === 'nil-read');
+}
+
+function isNilRead({ f, answered }: Operation): boolean {
+  if (f !== 'txn') return f === 'read' && answered === null;
   return (answered as readonly (readonly Plain[])[]).some(
     ([name, , value = null]) => (name === 'r' || name === 'read') && value === null,
   );
-}
-
-export function hasCheckedNullRead({ model, operations }: ModelChoice): boolean {
-  return model.checksNullReads === true && operations.some((one) => one.outcome === 'ok' && isNilRead(model.name, one));
 }
 
 function modelAssumptions(choice: ModelChoice): readonly (Assumption | false)[] {
@@ -128,7 +126,6 @@ function modelAssumptions(choice: ModelChoice): readonly (Assumption | false)[] 
   return [
     ...initialAssumptions(choice),
     (strings) => strings.models[name],
-    hasCheckedNullRead(choice) && ((strings) => strings.nullReads),
     (name === 'set' || name === 'counter') &&
       reads.some(({ answered }) => answered === null) &&
       ((strings) => strings.nilIs(name === 'set' ? '[]' : '0')),
@@ -145,6 +142,7 @@ function modelAssumptions(choice: ModelChoice): readonly (Assumption | false)[] 
 function initialAssumptions({ model, operations, initial }: ModelChoice): readonly (Assumption | false)[] {
   const hasKeys = operations.some(({ key }) => key !== undefined);
   if (model.name === 'transactional-store' && initial === undefined) return [(strings) => strings.emptyStore];
+  if (model.name.endsWith('multi-register') && initial === undefined) return [(strings) => strings.unwrittenRegisters];
   if (model.invariants?.['constant-total'] === undefined || typeof initial === 'object')
     return [(strings) => strings.initial(quote(initial ?? model.initial), hasKeys && model.touches === undefined)];
   const first = byReturn(operations).find((place) => isSuccessfulRead(operations[place]!));

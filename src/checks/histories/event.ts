@@ -69,8 +69,6 @@ export interface ReadEvents {
   readonly events: readonly HistoryEvent[];
   /** The line, from 1, in which each event begins. Absent if that is not known. */
   readonly lines?: readonly number[];
-  /** Set if the events had to be sorted. The first note says how. */
-  readonly sorted?: true;
   /** What the reader assumed. */
   readonly notes?: readonly Sentence[];
   /** The field `time` may contradict the order of the lines, but the events cannot be sorted by it. */

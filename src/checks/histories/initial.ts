@@ -42,5 +42,6 @@ export function withInitialValue(model: Model, initial: Plain | undefined): Mode
 
 function exampleFor({ name }: Model): string {
   if (name.startsWith('versioned')) return '{"value": "a", "version": 1}';
+  if (name.endsWith('multi-register')) return '{"x": 1}';
   return name === 'counter' ? '10' : '100 or {0 60, 1 40}';
 }

@@ -54,7 +54,6 @@ export function* readingMaps(text: string, json: boolean): Generator<number, Rea
   return {
     events: ordered,
     ...(lines === undefined ? {} : { lines: places?.map((place) => lines[place]!) ?? lines }),
-    ...(places === undefined ? {} : { sorted: true }),
     ...(note === undefined ? {} : { notes: [note] }),
     ...(isUnusable === true ? { hasUnusableTimes: true } : {}),
     ...defaultsIn(maps[0] ?? {}),

@@ -19,7 +19,7 @@ const WORDS: readonly (readonly [model: string, strings: readonly string[]])[] =
   ['cas-register', ['read', 'write', 'cas']],
   ['key-value', ['get', 'put', 'append', 'cas', 'delete', 'read', 'write']],
   ['mutex', ['acquire', 'release']],
-  // Here a missing key reads as nil, whereas a multi-register starts with 0.
+  // Here a missing key reads as nil, whereas a multi-register may start with 0.
   ['transactional-store', ['txn', 'txn r', 'txn w', 'txn add', 'txn check', 'get', 'put', 'append', 'cas', 'delete']],
   ['multi-register', ['txn', 'txn r', 'txn w', 'txn read', 'txn write']],
   ['set', ['add', 'read']],
@@ -36,6 +36,8 @@ const WORDS: readonly (readonly [model: string, strings: readonly string[]])[] =
   ['typed-store', ['get', 'put', 'delete', 'increment', 'decrement', 'add', 'remove']],
   ['versioned-key-value', ['get', 'put']],
   ['versioned-register', ['read', 'write', 'cas']],
+  ['knossos-register', ['read', 'write', 'cas']],
+  ['knossos-multi-register', ['txn', 'txn r', 'txn w', 'txn read', 'txn write']],
 ];
 
 /** Workloads of Jepsen and Maelstrom that have no model, and the operations that identify them. */

@@ -138,7 +138,8 @@ test(
       const passed = partitions.every((one) =>
         one.PartialLinearizations.some(({ length }) => length === one.History.length),
       );
-      expect(initial === '' ? [passed] : [passed, 'unknown']).toContain(verdictOf(porcupinePage(...partitions)));
+      const verdict = all.flat().some(({ f }) => f === 'get') ? passed : 'unknown';
+      expect(initial === '' ? [verdict] : [verdict, 'unknown']).toContain(verdictOf(porcupinePage(...partitions)));
     });
     fc.assert(property, { numRuns: 1_000 });
   },

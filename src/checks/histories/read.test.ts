@@ -237,10 +237,10 @@ describe('the events’ own indices', () => {
   });
 
   test('determine the order, and sorting is reported', () => {
-    const { events, sorted } = readHistory([read, saw, wrote, asked].join('\n'));
+    const { events, notes } = readHistory([read, saw, wrote, asked].join('\n'));
     expect(events.map(({ index }) => index)).toEqual([100, 101, 102, 103]);
-    expect(sorted).toBe(true);
-    expect(readHistory([asked, wrote].join('\n')).sorted).toBeUndefined();
+    expect(notes![0]!.en).toContain('sorted by their index');
+    expect(readHistory([asked, wrote].join('\n')).notes).toBeUndefined();
   });
 
   test('are ignored if they repeat, as in joined files', () => {

@@ -10,7 +10,7 @@ import type { Plain } from '#model/protocol.ts';
 import type { Sentence } from '#model/sentence.ts';
 import type { HistoryOutcome } from './check-history.ts';
 import type { CheckerChoice, ModelChoice } from './choose-checker.ts';
-import { hasCheckedNullRead, type Coverage } from './coverage.ts';
+import { skipsNilReads, type Coverage } from './coverage.ts';
 import type { ReadEvents } from './event.ts';
 import { fieldsIn, type Question } from './question.ts';
 import type { HistoryNoteStrings } from './strings/en-notes.ts';
@@ -95,9 +95,6 @@ export function otherCandidates(
     operations.every((one) => one.key === undefined && (one.outcome !== 'ok' || isPair(one.answered ?? one.asked)));
   return [
     ...initialCandidate(unwrittenValue(choice, checkResult)),
-    ...(hasCheckedNullRead(choice)
-      ? [candidate('model', model.name, (strings, passes) => strings.skipNullReads(passes))]
-      : []),
     ...(hasPairs ? [remedy('key', 'value', (strings) => strings.pairs)] : []),
     ...(model.name === 'bank' ? [remedy('model', overdraftBank.name, (strings) => strings.overdrafts)] : []),
     ...weaker.map((name) => remedy('consistency', name, (strings) => strings.invariants[name])),
@@ -110,12 +107,12 @@ export function ownVerdictCandidate(choice: CheckerChoice): Candidate {
 }
 
 function stricterChecks(
-  { model: { name }, consistency }: ModelChoice,
-  { causes, isEmpty }: Coverage,
+  { model: { name, checkedAs }, consistency }: ModelChoice,
+  coverage: Coverage,
 ): readonly Candidate[] {
-  if (name !== 'multi-register' && causes.some(({ kind }) => kind === 'nil-read'))
-    return [candidate('model', 'cas-register-strict', (strings, passes) => strings.checkNilReads(passes))];
-  if (isEmpty) return [];
+  if (skipsNilReads(coverage))
+    return [candidate('model', checkedAs!, (strings, passes) => strings.checkNilReads(passes))];
+  if (coverage.isEmpty) return [];
   if (name === 'unordered-queue')
     return [candidate('model', 'fifo-queue', (strings, passes) => strings.checkOrder(passes))];
   return consistency === 'convergent'
@@ -132,7 +129,7 @@ function initialCandidate(initial: Plain): readonly Candidate[] {
     : [{ ...remedy('initial', text, (strings) => strings.initial(text)), change: { initial } }];
 }
 
-const REGISTERS = ['register', 'cas-register', 'cas-register-strict', 'key-value'];
+const REGISTERS = ['register', 'cas-register', 'cas-register-strict', 'knossos-register', 'key-value'];
 
 /** What the first wrong operation saw, if no operation can have produced it. Otherwise null. */
 function unwrittenValue(

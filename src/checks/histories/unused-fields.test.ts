@@ -199,7 +199,7 @@ describe('what updates return', () => {
     ['the old text', porcupine(append('a', ''), append('b', 'a'), get('ab')), true, false],
     ['5 twice', serial('add 1 -> 5', 'add 1 -> 5', 'read nil -> 2'), false, false],
     ['0 twice', serial('add 1 -> 0', 'add 1 -> 0', 'read nil -> 2'), false, false],
-    ['the new count', serial('add 1 -> 1', 'add 1 -> 2'), false, true],
+    ['the new count', serial('add 1 -> 1', 'add 1 -> 2', 'read nil -> 2'), false, true],
     ['an old count twice', serial('add 1 -> 0', 'add 1 -> 1', 'add 1 -> 1', 'read nil -> 3'), false, false],
     ['the old value', serial('write 1 -> nil', 'write 2 -> 1', 'read nil -> 2'), true, false],
   ])('%s', (_, text, asOld, asNew) => {

@@ -25,8 +25,8 @@ export interface Model {
   readonly failed: 'dropped' | 'observed';
   /** The result of an update depends on the state, and `step` checks it. */
   readonly updatesObserve?: true;
-  /** This variant checks the reads of nil that the model of the same name accepts in any state. */
-  readonly checksNullReads?: true;
+  /** Set if this model accepts a read of nil in any state, as Knossos does. It names the model that checks such reads. */
+  readonly checkedAs?: string;
   /** Returns a function that merges states which these operations cannot distinguish, given their results. */
   readonly merge?: (operations: readonly Call[]) => (state: Plain) => Plain;
   /**

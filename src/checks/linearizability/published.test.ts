@@ -2,6 +2,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { readHistory } from '#checks/histories/read.ts';
+import { checkText } from '#testing/histories.ts';
 import { check } from './check.ts';
 import { modelNamed } from './models/models.ts';
 
@@ -53,6 +54,18 @@ describe.skipIf(ABSENT)('published histories (skipped without ../shared)', () =>
       return (firstBad === '' ? said.split(' ')[0] : said) === expected ? [] : [`${file}: ${said}, not ${expected}`];
     });
     expect(wrong).toEqual([]);
+  });
+
+  test('none of the 116 good histories of Knossos fails when its reads of nil are checked', { tags: 'slow' }, () => {
+    const good = published().filter(({ file, verdict }) => file.includes('knossos/') && verdict === 'true');
+    const answers = good.map(({ file }) => checkText(readFileSync(`${DATA}/${file}`, 'utf8')));
+    expect(answers).toHaveLength(116);
+    expect(answers.flatMap(({ coverage }) => coverage.causes).filter(({ kind }) => kind === 'nil-read')).toEqual([]);
+    const others = answers.filter(({ checkResult }) => checkResult.verdict !== true);
+    // In four of them no operation succeeded, so there is nothing to check.
+    expect(
+      others.map(({ checkResult, history }) => [checkResult.verdict, history.events.some(({ type }) => type === 'ok')]),
+    ).toEqual(Array.from({ length: 4 }, () => ['unknown', false]));
   });
 
   test(

@@ -59,6 +59,12 @@ export function* readingTransactions(
     const event = ok ? (end ?? call) : call;
     const value = ok ? answered : asked;
     const parts = partsOf(value, ok, key, event, workload);
+    const difference =
+      ok && timed && asked !== null ? firstDifference(partsOf(asked, false, key, call, workload), parts) : -1;
+    if (difference >= 0) {
+      const step = (steps: Plain): string | null => JSON.stringify((steps as readonly Plain[])[difference]) ?? null;
+      throw transactionError((strings) => strings.otherStep(event, step(answered), call, step(asked)));
+    }
     all.push({ process, outcome, call, return: end, parts, value });
     requireUnique(parts, call, written);
     const reset = parts.find((part) => workload === 'rw-register' && part.writes && part.value === initial);
@@ -66,6 +72,15 @@ export function* readingTransactions(
       throw transactionError((strings) => strings.writesInitial(call, String(initial ?? 'nil'), String(reset.key)));
   }
   return { all, timed };
+}
+
+/** The position of the first step that does not answer its request, or -1. A request may leave a written value open. */
+function firstDifference(asked: readonly Part[], answered: readonly Part[]): number {
+  const position = asked.findIndex(({ writes, key, value }, at) => {
+    const result = answered[at];
+    return result?.writes !== writes || result.key !== key || (writes && value !== null && result.value !== value);
+  });
+  return position < 0 && answered.length > asked.length ? asked.length : position;
 }
 
 /** Small examples often record only the completions. */

@@ -2,10 +2,10 @@
 import { expect, test } from 'vitest';
 import { judge } from '#library/index.ts';
 import { commandLine } from '#testing/command-line.ts';
-import { porcupine, serial } from '#testing/histories.ts';
+import { porcupine } from '#testing/histories.ts';
 
 const TABLES = porcupine([{ Op: 'put', Value: 'a', Table: 'x' }, {}], [{ Op: 'get', Table: 'y' }, { Value: 'a' }]);
-const call = (flags: string, history = TABLES) => commandLine(`check history ${flags}`.trim(), { files: { history } });
+const call = (flags: string) => commandLine(`check history ${flags}`.trim(), { files: { history: TABLES } });
 
 test('an unused field gives exit code 4, its name and the options that settle it', async () => {
   const { code, out } = await call('');
@@ -39,15 +39,4 @@ test('judge takes the options that it suggests', () => {
     'passed',
   ]);
   expect(judge(TABLES, { ignore: ['Table', 'Other'] }).ok).toBe(true);
-});
-
-test.each([
-  ['no read succeeded', serial('add 1', 'fail read nil')],
-  ['no operation has a result', serial('info write 1', 'fail read nil')],
-  ['the history has no client requests', '[]'],
-])('nothing to check is not called a pass: %s', async (why, history) => {
-  const { code, out } = await call('', history);
-  expect([code, out]).toEqual([0, expect.stringMatching(`^history: nothing to check: ${why}.*; this is not a pass\n`)]);
-  expect(JSON.parse((await call('--json', history)).out)).toMatchObject({ nothingToJudge: true });
-  expect(judge(history)).toMatchObject({ ok: false, reason: 'nothing-to-judge' });
 });

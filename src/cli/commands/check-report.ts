@@ -12,12 +12,12 @@ const strings = cli.check;
 export interface CheckDocument extends CheckDetails, Partial<TransactionFindings> {
   readonly verdict: HistoryVerdict;
   /** Why the verdict is 'unknown'. */
-  readonly undecided?: keyof typeof strings.undecided;
+  readonly undecided?: keyof typeof strings.undecided | 'nothing-to-judge';
   /** The earliest operation found that no order explains, and the index of its return. null: there is none, or it is not known. */
   readonly firstBad: { readonly index: number; readonly op: string; readonly key?: Plain } | null;
   /** The number of invocations, regardless of their outcome. */
   readonly operations: number;
-  /** No read succeeded and no other operation has a result that could be checked, so the verdict says nothing. */
+  /** No read succeeded and no other operation has a result that could be checked. */
   readonly nothingToJudge: boolean;
   /** The wall-clock time for reading and checking. */
   readonly milliseconds: number;
@@ -50,11 +50,15 @@ export function report(name: string, found: Found): string {
 }
 
 function headline(document: CheckDocument): string {
-  const { verdict, undecided, consistency, nothingToJudge, operations, unchecked } = document;
+  const { verdict, consistency } = document;
+  return verdict === 'unknown'
+    ? strings.unknown(consistency, whyUnknown(document))
+    : strings.verdict(verdict, consistency);
+}
+
+function whyUnknown({ undecided, operations, unchecked }: CheckDocument): string {
   if (operations === 0) return strings.nothingAsked;
-  if (verdict === 'unknown') return strings.unknown(consistency, strings.undecided[undecided!]);
-  if (!nothingToJudge && document.failsWithNullReads) return strings.onlyWithoutNullReads(consistency);
-  if (!nothingToJudge) return strings.verdict(verdict, consistency);
+  if (undecided !== 'nothing-to-judge') return strings.undecided[undecided!];
   return unchecked === operations ? strings.nothingAnswered : strings.nothingRead;
 }
 

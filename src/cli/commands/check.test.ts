@@ -81,7 +81,7 @@ test('a good history exits with 0, and a bad one exits with 1 and names its firs
     format: 'kv',
     model: 'key-value',
   });
-  expect(await documentOf('none.edn')).toMatchObject({ code: 0, verdict: true, operations: 0 });
+  expect(await documentOf('none.edn')).toMatchObject({ code: 4, verdict: 'unknown', operations: 0 });
 });
 
 test('an exhausted budget gives the verdict unknown and exit code 4', async () => {
@@ -175,7 +175,7 @@ test('each file gets its own verdict, and the worst one sets the exit code', asy
       ],
     },
   ]);
-  expect((await call('check good.edn none.edn')).code).toBe(0);
+  expect((await call('check good.edn none.edn')).code).toBe(4);
 });
 
 test('check prints a short text report without --json, and reads - from stdin', async () => {
@@ -193,15 +193,6 @@ test('long values are truncated in the report', async () => {
   expect(out).toMatch(/x… \(10,?\d+ characters\)\n/);
 });
 
-test('a history in which no operation succeeded has nothing to check', async () => {
-  const files = { 'down.txt': '0 :invoke :write 1\n0 :info :write 1\n1 :invoke :read nil\n1 :fail :read nil' };
-  expect((await call('check down.txt', files)).out).toMatch(/^down\.txt: nothing to check: no operation has a result/);
-  expect(JSON.parse((await call('check down.txt --json', files)).out)).toMatchObject({
-    nothingToJudge: true,
-    unchecked: 2,
-  });
-});
-
 test('the report names the key of the wrong operation, and every key that fails', async () => {
   const read = (key: number): string => `0 :invoke :read [${key} nil]\n0 :ok :read [${key} 0]\n`;
   const { out } = await call('check keys.txt', { 'keys.txt': read(1) + read(2) });
@@ -217,11 +208,6 @@ test('the time limit is named when it ends the search', async () => {
     code: 4,
     out: expect.stringContaining('the time limit of 60 s was reached'),
   });
-});
-
-test('a history without requests has nothing to check', async () => {
-  const { code, out } = await call('check none.edn');
-  expect([code, out]).toEqual([0, expect.stringMatching(/^none\.edn: nothing to check: /)]);
 });
 
 test('a saved run and its exports get the same verdict on its plugin’s guarantee', { tags: 'slow' }, async () => {
@@ -318,7 +304,7 @@ test.each([
   ['none.txt', 'consensus-lab check: none.txt: no such file'],
   [
     'good.edn --model toaster',
-    "consensus-lab check: there is no model 'toaster'; use one of: register, cas-register, cas-register-strict, key-value, mutex, multi-register, set, fifo-queue, unordered-queue, transactional-store, consensus, get-and-append, counter, bank, bank-with-overdrafts, typed-store, versioned-key-value, versioned-register, list-append, rw-register",
+    "consensus-lab check: there is no model 'toaster'; use one of: register, cas-register, cas-register-strict, key-value, mutex, multi-register, set, fifo-queue, unordered-queue, transactional-store, consensus, get-and-append, counter, bank, bank-with-overdrafts, typed-store, versioned-key-value, versioned-register, knossos-register, knossos-multi-register, list-append, rw-register",
   ],
   [
     'good.edn --format xml',
@@ -332,7 +318,7 @@ test.each([
   ['good.edn --model', 'consensus-lab check: --model needs a value'],
   [
     'odd.edn',
-    'consensus-lab check: odd.edn: no model has all operations of this history (juggle); the models are: register, cas-register, cas-register-strict, key-value, mutex, multi-register, set, fifo-queue, unordered-queue, transactional-store, consensus, get-and-append, counter, bank, bank-with-overdrafts, typed-store, versioned-key-value, versioned-register, list-append, rw-register',
+    'consensus-lab check: odd.edn: no model has all operations of this history (juggle); the models are: register, cas-register, cas-register-strict, key-value, mutex, multi-register, set, fifo-queue, unordered-queue, transactional-store, consensus, get-and-append, counter, bank, bank-with-overdrafts, typed-store, versioned-key-value, versioned-register, knossos-register, knossos-multi-register, list-append, rw-register',
   ],
   [
     'append.edn --consistency sequential',

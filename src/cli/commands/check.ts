@@ -6,7 +6,7 @@ import { explain } from '#app/share/strings/strings.ts';
 import { formatNumber } from '#base/english.ts';
 import { matchName } from '#base/names.ts';
 import { answering, type HistoryAnswer } from '#checks/histories/answer.ts';
-import { checkingHistory } from '#checks/histories/check-history.ts';
+import { checkingHistory, isVacuous, withoutVerdict } from '#checks/histories/check-history.ts';
 import type { HistoryEvent } from '#checks/histories/event.ts';
 import { checkerFor, chooseChecker, consistencyNamed } from '#checks/histories/choose-checker.ts';
 import { initialValue } from '#checks/histories/initial.ts';
@@ -32,7 +32,6 @@ import { badCompletion, detailsOf, doubtOf, eventText, lacksEvidence } from '#li
 import { findingsOf } from '#library/transactions.ts';
 import { shortName } from '#model/own-name.ts';
 import { pluginFor } from '#model/plugin.ts';
-import { sentenceIn } from '#model/sentence.ts';
 import { isStartKnown } from '#model/spec.ts';
 import { wholeNumber } from '#cli/arguments.ts';
 import { BadInput, defineCommand, EXIT, writeJson, type Context } from '#cli/command.ts';
@@ -147,6 +146,8 @@ function exitCode(verdicts: readonly HistoryVerdict[]): number {
 /** A history to check, with a function that formats an operation. */
 interface Case {
   readonly format: CheckDocument['format'];
+  /** Set for a run whose replay is not the run that was saved. */
+  readonly differs?: boolean;
   readonly answer: (options: CheckOptions) => HistoryAnswer;
   readonly opText: (completion: HistoryEvent) => string;
 }
@@ -161,23 +162,22 @@ async function checkFile(context: Context, file: string, question: Options): Pro
   const opened =
     text === null || isRun(text)
       ? await runCase({ ...context, read: () => text ?? '' }, file, question)
-      : readText(() => historyCase(context, text, question), where);
+      : readText(() => historyCase(text, question), where);
   const { document, ...found } = readText(() => checkCase(opened, question), where);
   return { ...found, document: { ...document, milliseconds: Math.round((performance.now() - began) * 10) / 10 } };
 }
 
-function checkCase({ format, answer, opText }: Case, { budget }: Options): Found {
+function checkCase({ format, differs = false, answer, opText }: Case, { budget }: Options): Found {
   const deadline = budget === undefined ? performance.now() + TIME_LIMIT_SECONDS * 1_000 : Infinity;
   const isOutOfTime = (): boolean => performance.now() > deadline;
-  const outcome = answer({ configurations: budget ?? DEFAULT_CONFIGURATIONS, isOutOfTime });
+  const found = answer({ configurations: budget ?? DEFAULT_CONFIGURATIONS, isOutOfTime });
+  const isWithheld = isVacuous(found) || (differs && found.checkResult.verdict === true);
+  const outcome = isWithheld ? withoutVerdict(found) : found;
   const { history, choice: checker, checkResult, transactions, coverage } = outcome;
   const { verdict, firstBad } = checkResult;
   const end = badCompletion(history.events, outcome);
   const key = firstBad === null ? undefined : checkResult.operations[firstBad.operation]!.key;
-  const limit = transactions !== null ? 'cycles' : isOutOfTime() ? 'time' : 'budget';
-  const lacking = transactions === null ? 'no-final-read' : 'unrelated';
-  const obstacle = checkResult.needsReadsAndWrites ? 'other-operations' : limit;
-  const undecided = doubtOf(outcome) ?? (lacksEvidence(outcome) ? lacking : obstacle);
+  const undecided = differs ? 'differs' : whyUndecided(outcome, isOutOfTime());
   return {
     document: {
       verdict,
@@ -196,9 +196,19 @@ function checkCase({ format, answer, opText }: Case, { budget }: Options): Found
   };
 }
 
-function historyCase(context: Context, text: string, question: Options): Case {
+function whyUndecided(answer: HistoryAnswer, isOutOfTime: boolean): NonNullable<CheckDocument['undecided']> {
+  const { checkResult, transactions, coverage } = answer;
+  const doubt = doubtOf(answer);
+  if (doubt !== null) return doubt;
+  if (lacksEvidence(answer)) return transactions === null ? 'no-final-read' : 'unrelated';
+  if (coverage.isEmpty) return 'nothing-to-judge';
+  if (checkResult.needsReadsAndWrites) return 'other-operations';
+  if (transactions !== null) return 'cycles';
+  return isOutOfTime ? 'time' : 'budget';
+}
+
+function historyCase(text: string, question: Options): Case {
   const read = readHistory(text, question.format);
-  if (read.sorted === true) context.warn(sentenceIn(read.notes![0]!, LANGUAGE));
   return { format: read.format, answer: (options) => runToEnd(answering(read, question, options)), opText: eventText };
 }
 
@@ -223,7 +233,12 @@ async function runCase(context: Context, file: string, question: Options): Promi
   ]);
   if (usesModel) {
     const history = { events: withoutBroadcasts(historyOf(plugin, scenario, run.events)), defaults };
-    return { format: 'run', answer: (options) => runToEnd(answering(history, question, options)), opText: eventText };
+    return {
+      format: 'run',
+      differs: differed,
+      answer: (options) => runToEnd(answering(history, question, options)),
+      opText: eventText,
+    };
   }
   if (initial !== undefined) throw new BadInput(strings.knownBeginning);
   const { spec } = plugin;
@@ -243,6 +258,7 @@ async function runCase(context: Context, file: string, question: Options): Promi
   const known = { history: { events }, choice, unusedFields: [], suggestions: [] };
   return {
     format: 'run',
+    differs: differed,
     answer: (options) => ({ ...known, ...runToEnd(checkingHistory({ events }, choice, options)) }),
     opText: (end) =>
       `${clientOf(clientsOfRun(run), end)} ${valueText(plugin, asked(end).value)} ${end.type} ${valueText(plugin, end.value)}`,

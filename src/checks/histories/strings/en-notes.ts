@@ -34,7 +34,7 @@ export const historyNotesEnglish = {
     byNumbers: 'the operations are add and read, and reads return numbers',
     byCollections: 'the operations are add and read, and no read returns a number',
     byPorcupine: (names: readonly string[]) =>
-      `the operations are ${joinList(names)}, and Porcupine checks reads of nil`,
+      `the operations are ${joinList(names)}, and Porcupine checks a failed cas too`,
     byAppends: 'the transactions append to lists and read them',
     byUniqueWrites: 'the transactions read and write registers, and no value is written twice',
     bySpecification: 'it is the specification of the run’s protocol',
@@ -99,11 +99,11 @@ export const historyNotesEnglish = {
     initial: (value: string, hasKeys: boolean) =>
       `${hasKeys ? 'every key starts with' : 'the initial value is'} ${value}`,
     emptyStore: 'every key starts with nil',
+    unwrittenRegisters: 'every register starts with nil, but x and y may start with 0, as in Knossos’s test',
     emptyLists: 'every list starts empty',
     initialBalances: 'the initial balances are those that fit the first read',
     firstTotal: (total: number) => `the total is ${total}, as in the first read`,
     nilIs: (value: string) => `a read of nil means ${value}`,
-    nullReads: 'a read of null found no value, because the history is in JSON and no model was named',
     emptyDequeue: 'a completed drain, or a dequeue that returned nil, saw an empty queue',
     updateResults: (returned: string) => `an update with a result returns the ${returned} value`,
     readArguments: 'the value with which a read is invoked has no meaning',
@@ -127,7 +127,6 @@ export const historyNotesEnglish = {
   },
   suggestions: {
     checkNilReads: (passes: boolean | null) => `to check the reads of nil too${which(passes)}`,
-    skipNullReads: (passes: boolean | null) => `if a read of null fits any state, as in Knossos${then(passes)}`,
     checkOrder: (passes: boolean | null) => `to check the order of the elements too${which(passes)}`,
     checkAllReads: (passes: boolean | null) => `to require every read to be up to date${which(passes)}`,
     key: (name: string, passes: boolean | null) => `if the field ${name} holds the key${then(passes)}`,

@@ -6,9 +6,9 @@ import { consensus } from './consensus.ts';
 import { counter } from './counter.ts';
 import { getAndAppend } from './get-and-append.ts';
 import { keyValue } from './key-value.ts';
-import { multiRegister } from './multi-register.ts';
+import { knossosMultiRegister, multiRegister } from './multi-register.ts';
 import { mutex } from './mutex.ts';
-import { casRegister, register, strictCasRegister } from './registers.ts';
+import { casRegister, knossosRegister, register, strictCasRegister } from './registers.ts';
 import { transactionalStore } from './transactional-store.ts';
 import { typedStore } from './typed-store.ts';
 import { versionedKeyValue, versionedRegister } from './versioned.ts';
@@ -32,6 +32,8 @@ export const MODELS: readonly Model[] = [
   typedStore,
   versionedKeyValue,
   versionedRegister,
+  knossosRegister,
+  knossosMultiRegister,
 ];
 
 export function modelNamed(name: string): Model | undefined {

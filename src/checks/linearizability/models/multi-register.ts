@@ -1,19 +1,24 @@
 /** Several registers, read and written by atomic transactions such as `[[read x 1] [write y 2]]`. */
 import { stringOrJson } from '#base/value-text.ts';
+import { isMap } from '#checks/histories/event.ts';
 import { IMPOSSIBLE, sameValue, type Model } from '#checks/linearizability/model.ts';
 import type { Plain } from '#model/protocol.ts';
 import { replayStore } from './store-replay.ts';
 
 type Registers = { readonly [register: string]: Plain };
 
-/** As in Knossos' own test, x and y start at 0. Other registers start as nil. */
-const INITIAL: Registers = { x: 0, y: 0 };
+/** Knossos's own test starts x and y at 0. Unless the initial values are given, both may be read as 0 until they are written. */
+const UNWRITTEN: Registers = { x: 0, y: 0 };
 
-/** `fitsNil` says whether a register with this value may be read as nil. */
-function createModel(fitsNil: (name: string, value: Plain) => boolean): Model {
+function createModel(about: Pick<Model, 'name' | 'checkedAs'>, given?: Registers): Model {
+  const fits = (registers: ReadonlyMap<string, Plain>, name: string, seen: Plain): boolean =>
+    sameValue(registers.get(name) ?? null, seen) ||
+    (seen === null && about.checkedAs !== undefined) ||
+    (given === undefined && !registers.has(name) && seen === UNWRITTEN[name]);
   const model: Model = {
-    name: 'multi-register',
-    initial: INITIAL,
+    ...about,
+    initial: given ?? {},
+    startingWith: (initial) => (isMap(initial) ? createModel(about, initial) : null),
     failed: 'dropped',
     reads: ({ asked }) => parts(asked).every(([f]) => isRead(f)),
     step(state, { asked, answered }) {
@@ -23,11 +28,8 @@ function createModel(fitsNil: (name: string, value: Plain) => boolean): Model {
       if (!Array.isArray(asked) || (said !== null && said.length !== wanted.length)) return IMPOSSIBLE;
       for (const [i, [f, register, value]] of wanted.entries()) {
         const name = stringOrJson(register);
-        const seen = said?.[i]![2] ?? null;
-        const stored = registers.get(name) ?? null;
-        const fits = said === null || sameValue(stored, seen) || (seen === null && fitsNil(name, stored));
         if (f === 'write' || f === 'w') registers.set(name, value);
-        else if (!isRead(f) || !fits) return IMPOSSIBLE;
+        else if (!isRead(f) || (said !== null && !fits(registers, name, said[i]![2] ?? null))) return IMPOSSIBLE;
       }
       return [Object.fromEntries(registers)];
     },
@@ -41,14 +43,10 @@ function createModel(fitsNil: (name: string, value: Plain) => boolean): Model {
   return model;
 }
 
-/** A read of nil fits any state. */
-export const multiRegister = createModel(() => true);
+export const multiRegister = createModel({ name: 'multi-register' });
 
-/** A read of nil fits only the initial value. */
-export const checkedMultiRegister: Model = {
-  ...createModel((name, value) => value === INITIAL[name]),
-  checksNullReads: true,
-};
+/** A read of nil fits any state. */
+export const knossosMultiRegister = createModel({ name: 'knossos-multi-register', checkedAs: multiRegister.name });
 
 type Part = readonly [f: Plain, register: Plain, value: Plain];
 

@@ -1,7 +1,4 @@
-/**
- * Registers with read, write and compare-and-set `[expected, next]`. As in knossos.model, a read of nil fits any state,
- * and a failed compare-and-set is ignored.
- */
+/** Registers with read, write and compare-and-set `[expected, next]`. A failed compare-and-set is ignored. */
 import { canonical } from '#base/fingerprint.ts';
 import { IMPOSSIBLE, sameValue, type Call, type LostCalls, type Model } from '#checks/linearizability/model.ts';
 import type { Plain } from '#model/protocol.ts';
@@ -14,7 +11,7 @@ export const register: Model = {
   step(state, call) {
     if (call.f === 'write') return [call.asked];
     if (call.f !== 'read') return IMPOSSIBLE;
-    return call.answered === null || sameValue(call.answered, state) ? [state] : IMPOSSIBLE;
+    return call.outcome !== 'ok' || sameValue(call.answered, state) ? [state] : IMPOSSIBLE;
   },
   merge: mergeUnseen,
   lost: lostValues,
@@ -27,6 +24,14 @@ export const casRegister: Model = {
     if (call.f !== 'cas') return register.step(state, call);
     return compareAndSet(state, call);
   },
+};
+
+/** As in knossos.model, a read of nil fits any state. */
+export const knossosRegister: Model = {
+  ...casRegister,
+  name: 'knossos-register',
+  checkedAs: casRegister.name,
+  step: (state, call) => (call.f === 'read' && call.answered === null ? [state] : casRegister.step(state, call)),
 };
 
 /** A result of `false` means that the comparison failed. An indeterminate cas matters only if it swapped. */
@@ -42,16 +47,13 @@ export function isPair(value: Plain): value is readonly [Plain, Plain] {
   return Array.isArray(value) && value.length === 2;
 }
 
-/**
- * Checks as Porcupine does for etcd: a read of nil must see nil, and a failed compare-and-set must see another value.
- */
+/** Checks as Porcupine does for etcd: a failed compare-and-set must see another value. */
 export const strictCasRegister: Model = {
   ...casRegister,
   name: 'cas-register-strict',
   failed: 'observed',
   reads: ({ f, outcome }) => f === 'read' || outcome === 'fail',
   step(state, call) {
-    if (call.f === 'read') return call.outcome !== 'ok' || sameValue(call.answered, state) ? [state] : IMPOSSIBLE;
     if (call.outcome !== 'fail') return casRegister.step(state, call);
     // Any other failed request, such as a refused write, observed nothing.
     return call.f === 'cas' && sameValue(pair(call)[0], state) ? IMPOSSIBLE : [state];

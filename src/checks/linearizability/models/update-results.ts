@@ -11,6 +11,7 @@ export const MODELS_WITH_RESULTS: readonly string[] = [
   'register',
   'cas-register',
   'cas-register-strict',
+  'knossos-register',
   'key-value',
   'counter',
   'typed-store',

@@ -15,6 +15,9 @@ export const transactionErrorsEnglish = {
     `event ${event}: ${part} is not an operation of ${workload}; a transaction is a list such as ${EXAMPLES[workload]}`,
   noList: (event: number, key: string, value: string) =>
     `event ${event}: the read of ${key} returned ${value}, but list-append reads lists`,
+  /** A step is null if its transaction ends before it. */
+  otherStep: (event: number, answered: string | null, call: number, asked: string | null) =>
+    `event ${event}: the result has ${answered ?? 'no step'}, but its invocation (event ${call}) has ${asked ?? 'no step'} in that place; a result must repeat the steps, keys and written values of its invocation`,
   /** `before` is the event that wrote the value first. */
   twice: (event: number, value: string, key: string, before: number) =>
     `event ${event} writes ${value} to ${key}, as event ${before} did; every value of a key must be written only once, because reads are matched to writes by value`,

@@ -37,14 +37,13 @@ export function Verdict({
   const strings = useStrings(historyStrings);
   const language = useLabState((state) => state.language);
   const { checkResult, consistency, coverage, unusedFields, porcupine } = opened;
-  const isWithheld = unusedFields.length > 0 || Boolean(porcupine?.disagreement);
+  const isWithheld = unusedFields.length > 0 || Boolean(porcupine?.disagreement ?? opened.failsWithNullReads);
   const { steps, firstBad, keys } = checkResult;
   const isEmpty = coverage.isEmpty && checkResult.verdict !== false;
   const verdict = isEmpty ? 'empty' : checkResult.verdict;
   const said = verdictStringsOf(strings, consistency);
-  const tone = verdict === true && !opened.failsWithNullReads ? 'good' : verdict === false ? 'bad' : 'warn';
-  const doubt = opened.failsWithNullReads ? strings.onlyWithoutNullReads(said.holds) : said.unknown;
-  const text = isEmpty ? strings.nothingToCheck : { good: said.holds, bad: said.broken, warn: doubt }[tone];
+  const tone = verdict === true ? 'good' : verdict === false ? 'bad' : 'warn';
+  const text = isEmpty ? strings.nothingToCheck : { good: said.holds, bad: said.broken, warn: said.unknown }[tone];
   return (
     <Headline
       name={strings.verdict}
@@ -140,6 +139,7 @@ function textOf(opened: OpenedHistory, strings: HistoryStrings): string {
   const { verdict, firstBad, operations, steps } = checkResult;
   if (opened.unusedFields.length > 0) return strings.unusedFields;
   if (opened.porcupine?.disagreement) return strings.porcupineDisagrees;
+  if (opened.failsWithNullReads) return strings.onlyWithoutNullReads;
   if (transactions !== null) {
     const { not, unknown } = transactions;
     if (not.length > 0) return strings.transactions.ruledOut(not);

@@ -10,6 +10,8 @@ export const table = translate<typeof transactionErrorStrings>('transactionError
   noPart: (event, part, workload) =>
     zh`事件 ${event}：${part} 不是 ${workload} 的操作；事务是形如 ${EXAMPLES[workload]} 的列表`,
   noList: (event, key, value) => zh`事件 ${event}：读取 ${key} 返回了 ${value}，但 list-append 读到的应该是列表`,
+  otherStep: (event, answered, call, asked) =>
+    zh`事件 ${event}：结果中${answered === null ? '缺少一个步骤' : `有步骤 ${answered}`}，而调用（事件 ${call}）在同一位置${asked === null ? '没有步骤' : `是 ${asked}`}；结果中的步骤、键和写入的值必须与调用一致`,
   twice: (event, value, key, before) =>
     zh`事件 ${event} 和事件 ${before} 都向 ${key} 写入了 ${value}；检查器靠值把读和写对应起来，所以同一个键的每个值只能写入一次`,
   writesInitial: (event, value, key) =>

@@ -49,6 +49,8 @@ const models: { readonly [model: string]: string } = {
   register: 'Register',
   'cas-register': 'Compare-and-set register',
   'cas-register-strict': 'Compare-and-set register (strict)',
+  'knossos-register': 'Register (Knossos)',
+  'knossos-multi-register': 'Several registers (Knossos)',
   'key-value': 'Key-value store',
   'versioned-key-value': 'Versioned store (MIT 6.5840)',
   'versioned-register': 'Versioned register (etcd)',
@@ -178,10 +180,10 @@ export const en = {
       means: 'Convergent: the final reads include every acknowledged update. Earlier reads may be stale.',
     },
   } satisfies Record<Consistency | InvariantName, VerdictStrings>,
-  onlyWithoutNullReads: (verdict: string) => `${verdict} only because reads of nil were not checked`,
+  onlyWithoutNullReads: 'The history passes only because this model does not check reads of nil.',
   nothingToCheck: 'Nothing to check',
   nothingToCheckText: (hasUpdates: boolean) =>
-    `${hasUpdates ? 'No read succeeded, so the updates were never observed' : 'No operation has a result that can be checked'}. This is not a pass.`,
+    `${hasUpdates ? 'No read observed the updates' : 'No operation has a result that can be checked'}, so there is no verdict.`,
   porcupineDisagrees: 'The lab and Porcupine disagree.',
   unusedFields: 'The verdict may depend on something that was not checked.',
   needsReadsAndWrites:
