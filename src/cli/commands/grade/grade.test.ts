@@ -138,6 +138,14 @@ test('links are graded against the placement lesson', async () => {
   ]);
 });
 
+test('a right-to-left override in a name is escaped, and JSON keeps the name', { tags: 'slow' }, async () => {
+  const rows = ['Name,Link', `Ann\u202eeL\`,${SOLVED}`];
+  expect((await grade('--challenge two-leaders', rows)).out).toContain('Ann\\u202eeL`');
+  const { out } = await grade('--challenge two-leaders --json', rows);
+  expect(out).not.toContain('\u202e');
+  expect((JSON.parse(out) as GradeDocument).submissions[0]!.name).toBe('Ann\u202eeL`');
+});
+
 test.each([
   ['--lesson figure8', 'did you mean figure-8?'],
   ['--challenge 21', "--challenge: there is no challenge '21'"],
@@ -153,6 +161,8 @@ test.each([
 test.each([
   ['@\n\n# late\n@', ['1  @', '4  @']],
   ['A B: @.\n- C <@>\n[D](@)\n@ 李', ['1 A B @', '2 C @', '3 D @', '4 李 @']],
+  ['Name,Link\nA`,@\n`B,@\nC*,@\nD [2],@\nE `x`,@', ['2 A` @', '3 `B @', '4 C* @', '5 D [2] @', '6 E `x` @']],
+  ['A` `@`\n* **B:** **@**\n`C @`\n`D` @', ['1 A` @', '2 B @', '3 C @', '4 D @']],
   ['A\n@\nB\nC\n@', ['2 A @', '3 B null', '5 C @']],
   ['sep=;\rName;Remark;URL\r"B, ""A""";"two\nlines";"@"\rC;;@', ['3 B, "A" @', '5 C @']],
   ['Comment;Name;Link\nhard, but fun;Two;@', ['2 Two @']],

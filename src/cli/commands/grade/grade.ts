@@ -131,5 +131,5 @@ function details({ answer, chosen, solved, actions, why }: Grade): string {
 }
 
 function shortened(text: string): string {
-  return text.length > WIDEST ? `${text.slice(0, WIDEST - 1)}…` : text || '-';
+  return text.length > WIDEST ? `${text.slice(0, WIDEST - 1).replace(/\p{Cs}$/u, '')}…` : text || '-';
 }

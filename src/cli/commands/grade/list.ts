@@ -19,6 +19,9 @@ const LINK =
 const LINK_HEADING = /^(?:links?|urls?|submissions?|solutions?|lien|enlace|链接)$/i;
 const NAME_HEADING = /name|student|mail|^(?:nom|prénom|nombre|nome|naam|correo|姓名)$/i;
 const OTHER_HEADING = /^(?:id|timestamp|time|date|team|group)$/i;
+/** Stands in for a link while the markup around it is removed. */
+const LINK_MARK = '\ufffc';
+const AROUND_LINK = /([`*]+) ?\ufffc ?\1|（\ufffc）/g;
 /** A longer name is cut, because it is pasted text and not a name. */
 const MAX_NAME_LENGTH = 1_000;
 
@@ -93,14 +96,21 @@ function linksIn(cells: readonly string[]): readonly string[] {
 }
 
 function nameIn(cells: readonly string[]): string {
-  return cells
+  const text = cells
     .join(' ')
-    .replace(LINK, ' ')
-    .replace(/（ ）/g, ' ')
-    .replace(/https?:\S*/g, ' ')
+    .replace(LINK, LINK_MARK)
+    .replace(/https?:[^\s`*]*/g, LINK_MARK)
     .replace(/\s+/g, ' ')
-    .slice(0, MAX_NAME_LENGTH)
-    .replace(/^[ *`|,;[，。；）】」》”-]+|[ *`:|,;\]–：，。；！（【「《“”》」】-]+$/g, '');
+    .slice(0, MAX_NAME_LENGTH);
+  return withoutMarkup(text.replace(AROUND_LINK, ' ').replaceAll(LINK_MARK, ' ').replace(/ +/g, ' '));
+}
+
+/** Backticks, asterisks and brackets are markup only as a pair. A lone one is part of the name. */
+function withoutMarkup(text: string): string {
+  const name = text.replace(/^(?:[ |,;，。；）】」》”-]|\* )+|[ :|,;–：，。；！（【「《“”》」】-]+$/g, '');
+  const [, , marked, bracketed] = /^([`*])(.*)\1$|^\[([^\]]*)\]$/.exec(name) ?? [];
+  const inside = marked ?? bracketed;
+  return inside === undefined ? name : withoutMarkup(inside);
 }
 
 /** Outside a table, a name alone on a line belongs to a link alone on the next. */
