@@ -10,7 +10,7 @@ const OTHERS = {
   'shiviz.log': 'start\na {"a":1}\n',
   'run.json': '{"consensusLab": 2, "protocol": "raft"}',
 };
-const FILES = { ...OTHERS, 'keys.txt': 'alpha\nbeta\n', 'crlf.txt': 'alpha\r\nbeta\r\n', 'empty.json': '\n' };
+const FILES = { ...OTHERS, 'keys.txt': 'alpha\nbeta\n', 'empty.json': '\n' };
 const call = (line: string, files: { [path: string]: string } = { ...FILES }) => commandLine(line, { plugins, files });
 
 test.each([
@@ -105,12 +105,11 @@ test('--save - writes the run to stdout in a form that replay accepts', async ()
 test.each([
   ['run raft --until 10', 'consensus-lab run: --until: 10 is read as 10ms; write 10s for seconds'],
   ['place ketama --nodes a:1,5,b --keys keys.txt', /^consensus-lab place: '5' is treated as a node name; /],
-  ['place ketama --nodes "a;b" --keys keys.txt', /^consensus-lab place: 'a;b' is treated as a node name; /],
+  ['place ketama --nodes "a;b,c" --keys keys.txt', /^consensus-lab place: 'a;b' is treated as a node name; /],
   [
     'place ketama --nodes a:50%,b:50% --keys keys.txt',
     /^consensus-lab place: 'a:50%', 'b:50%' are treated as node names/,
   ],
-  ['place ketama --nodes a --keys crlf.txt', /^consensus-lab place: crlf\.txt: every line ends in a carriage return/],
 ])('%s works, with a warning', async (line, warning) => {
   const { code, out, err } = await call(line);
   expect([code, out === '']).toEqual([0, false]);

@@ -43,8 +43,20 @@ export function isMissing(context: FileReader, path: string): boolean {
     context.read(path);
     return false;
   } catch (error) {
-    return ['ENOENT', 'ENOTDIR', 'EISDIR', 'ENAMETOOLONG', 'EINVAL'].includes(
-      (error as { readonly code: string }).code,
-    );
+    return meansNoFile(error);
   }
+}
+
+/** Returns null if the word names no file. It reads only once, so the file may be a pipe. Throws BadInput. */
+export function textIfPresent(context: FileReader, path: string): string | null {
+  try {
+    return textOf(context, path);
+  } catch (error) {
+    if (meansNoFile((error as Error).cause)) return null;
+    throw error;
+  }
+}
+
+function meansNoFile(error: unknown): boolean {
+  return ['ENOENT', 'ENOTDIR', 'EISDIR', 'ENAMETOOLONG', 'EINVAL'].includes((error as { readonly code: string }).code);
 }

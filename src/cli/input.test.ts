@@ -150,23 +150,6 @@ describe('scenario files', () => {
 });
 
 describe('placement', () => {
-  test('a weight that looks like a port gets a warning', async () => {
-    const warning = async (nodes: string) => (await call(`place ketama --nodes ${nodes} --keys a.txt`, 'k\n')).err;
-    expect(await warning('localhost:11211,beta:11211')).toMatch(/in 'beta:11211' .* write beta:11211=1 for a port/);
-    expect(await warning('a:11211=1,b=11211,c:11211:2000,d:600,e.example:11211')).toBe('');
-    expect((await call('move ketama --from a --to a,b:6379 --keys a.txt', 'k\n')).err).toContain('b:6379=1');
-  });
-
-  test.each([
-    ['a\r\nb\nc\n', '1 of 3 keys'],
-    ['a\r\nb', '1 of 2 keys'],
-    ['a\rb\r', '1 of 1 key'],
-  ])('the keys %j get a warning', async (keys, count) => {
-    expect((await call('place ketama --nodes a --keys a.txt', keys)).err).toContain(
-      `carriage return is part of ${count}`,
-    );
-  });
-
   test('ketama supports twemproxy’s key hash without changing its ring', async () => {
     const placed = async (flags: string) =>
       JSON.parse((await call(`place ketama --nodes a,b,c --keys a.txt --points --json${flags}`, 'apple\n')).out) as {

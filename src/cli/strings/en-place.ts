@@ -2,6 +2,9 @@ import type { MoveDocument, PlaceDocument } from '#cli/documents.ts';
 import type { Loss } from '#placement/copies.ts';
 import type { Measures } from '#placement/measures.ts';
 
+/** An entry NAME:N of a node list. */
+type Numbered = Readonly<{ flag: string; entry: string; name: string; number: number }>;
+
 const percent = (share: number): string => `${(100 * share).toFixed(2)} %`;
 const count = (number: number, noun: string): string => `${number} ${noun}${number === 1 ? '' : 's'}`;
 const who = (name: string | null): string => name ?? 'none';
@@ -41,18 +44,8 @@ export const placeEnglish = {
   noWeights: (scheme: string) => `${scheme} ignores weights`,
   noReplicas: (scheme: string) =>
     `in ${scheme}, a master never stores another master's keys, so each key has one node; list only the masters, and leave out --replicas`,
-  countAsName: (name: string) =>
-    `'${name}' is read as the name of one node, not as a count; list the nodes by name, as in n1,n2,n3, or write ${name}=1 for one node with this name`,
-  fileAsName: (name: string) =>
-    `'${name}' is read as the name of one node, not as a file; for a file with one node per line, write "$(paste -sd, '${name.replaceAll("'", "'\\''")}')", or write ${name}=1 for one node with this name`,
   oddNames: (names: readonly string[]) =>
     `${names.map((name) => `'${name}'`).join(', ')} ${names.length === 1 ? 'is treated as a node name' : 'are treated as node names'}; separate nodes with commas, and write weights as a:1.5 (see: help nodes)`,
-  portLikeWeights: (entries: readonly string[]) =>
-    `in ${entries.map((entry) => `'${entry}'`).join(', ')} the number is read as a weight, but it may be part of the address; write ${entries[0]}=1 for a port or an IPv6 address, or ${entries[0]!.replace(/:(?=\d+$)/, '=')} for a weight`,
-  someCarriageReturns: (file: string, keys: number, all: number) =>
-    `${file}: a carriage return is part of ${keys} of ${count(all, 'key')}, because only a line feed ends a key; save the file with Unix line endings`,
-  carriageReturns: (file: string) =>
-    `${file}: every line ends in a carriage return, which becomes part of the key; save it with Unix line endings`,
   wrong: {
     noScheme: (known: readonly string[]) => `no scheme was given; use one of: ${known.join(', ')}`,
     nothingHashed: 'with --ring-size nothing is hashed; leave out --hash and --set',
@@ -61,6 +54,14 @@ export const placeEnglish = {
     emptyName: (flag: string) => `${flag}: a node name is missing; write the list like a,b:2,10.0.1.1:11211:600`,
     noWeight: (flag: string, entry: string) =>
       `${flag}: '${entry}' is not a valid node; write NAME, NAME:WEIGHT or NAME=WEIGHT, with a weight above 0`,
+    portsAndWeights: (port: Numbered, weight: Numbered) =>
+      `${port.flag}: '${port.entry}' looks like a port, but '${weight.entry}'${weight.flag === port.flag ? '' : ` in ${weight.flag}`} like a weight; write weights with =, as in ${weight.name}=${weight.number}, or ${weight.entry}=1 if that number is a port too`,
+    addressOrWeight: ({ flag, entry, name, number }: Numbered) =>
+      `${flag}: '${entry}' could be an IPv6 address or have a weight; write ${entry}=1 or ${name}=${number}`,
+    noNodeFile: (flag: string, path: string) =>
+      `${flag}: there is no file ${path}; for a node with this name, write ${path}=1`,
+    noNodes: 'the file lists no nodes; write one per line',
+    twoInputs: 'the nodes and the keys cannot both come from stdin; put one of them in a file',
     noDomain: (flag: string, entry: string) => `${flag}: '${entry}' is not a valid assignment; write NAME=RACK`,
     unknownNode: (flag: string, name: string, known: readonly string[]) =>
       `${flag}: unknown node '${name}'; use one of: ${known.join(', ')}`,
@@ -110,16 +111,18 @@ export const placeHelpEnglish = {
   nodesNotes: [
     'Separate nodes with commas. Write each as `NAME`, `NAME:WEIGHT` or `NAME=WEIGHT`. A weight is a number above 0, and is 1 by default.',
     'Names may contain colons, so in `HOST:PORT:WEIGHT` the weight is the second number. A number after `=` is always a weight.',
-    'A single number after an address (a name with a dot or in brackets, or `localhost`) is a port if it is 1024 to 65535, and a weight otherwise. It is also a port if two nodes would otherwise have the same name.',
+    'In `NAME:N`, the number is a port if two nodes would otherwise have the same name. All other such numbers in a command are ports if each is 80, 443 or 1024 to 65535, and weights if none is. A mixture is refused, unless no name is an address and all numbers are below 1024.',
+    'Instead of a list, give a file with one node per line, or a count: `3` means n1,n2,n3.',
   ],
   nodesLines: [
     ['a,b:2', 'b has weight 2'],
     ['10.0.1.1:11211:600', '10.0.1.1:11211 has weight 600'],
-    ['10.0.1.1:600', '10.0.1.1 has weight 600, with a warning that 10.0.1.1=600 avoids'],
-    ['10.0.1.1:11211', '10.0.1.1:11211 has weight 1'],
+    ['10.0.1.1:600', '10.0.1.1 has weight 600'],
+    ['10.0.1.1:80,cache:11211', 'two nodes with these names'],
     ['127.0.0.1:90,127.0.0.1:91', 'two nodes with these names'],
+    ['a:80,b:20', 'a has weight 80, and b has weight 20'],
     ['127.0.0.1:90=1', '127.0.0.1:90 has weight 1'],
-    ['beta:11211=1', 'beta:11211 has weight 1; without =1, beta would have weight 11211'],
+    ['beta=2048', 'beta has weight 2048'],
     ['[::1]:6379', '[::1]:6379 has weight 1'],
   ] as const,
 };

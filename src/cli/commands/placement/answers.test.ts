@@ -81,19 +81,20 @@ test('typed tokens that no node would get are refused', async () => {
   expect((await call(`move cassandra --from a --to a,b --set ${TOKENS}`)).code).toBe(2);
 });
 
-test.each([
-  ['place nginx --nodes 192.0.2.1:80,192.0.2.3:8080', 'write 192.0.2.1:80=1 for a port'],
-  ['place envoy-ring --nodes web:443,b', 'write web:443=1 for a port'],
-  ['place ketama --nodes 2001:db8::1:5,b', 'write 2001:db8::1:5=1 for a port or an IPv6 address'],
-  ['move ring --from 3 --to 4', "'4' is read as the name of one node, not as a count; list the nodes by name"],
-  ['place redis --nodes a,b --replicas 2', 'list only the masters, and leave out --replicas'],
-])('%s runs with a warning', async (line, warning) => {
-  expect(await call(line)).toMatchObject({ code: 0, err: expect.stringContaining(warning) });
+test('Redis warns that it has no replicas among its masters', async () => {
+  const warning = 'list only the masters, and leave out --replicas';
+  expect(await call('place redis --nodes a,b --replicas 2')).toMatchObject({
+    code: 0,
+    err: expect.stringContaining(warning),
+  });
 });
 
-test.each(['192.0.2.1:80=1,192.0.2.2=80,192.0.2.3:80:2', '3=1', '1,2'])('%s gets no warning', async (nodes) => {
-  expect((await call(`place ketama --nodes ${nodes}`)).err).toBe('');
-});
+test.each(['192.0.2.1:80,web:443', '192.0.2.1:80=1,192.0.2.2=80,192.0.2.3:80:2', '3=1', '1,2'])(
+  '%s gets no warning',
+  async (nodes) => {
+    expect((await call(`place ketama --nodes ${nodes}`)).err).toBe('');
+  },
+);
 
 test('Redis never lists another master as a replica', async () => {
   const { owners, replicas } = await place('redis --nodes a,b,c --replicas 2');

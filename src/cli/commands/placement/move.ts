@@ -17,6 +17,7 @@ import type { Placement } from '#placement/placement.ts';
 import { assumptionsText } from '#placement/strings/strings.ts';
 import { wholeNumber } from '#cli/arguments.ts';
 import { BadInput, defineCommand, EXIT, table, writeJson } from '#cli/command.ts';
+import { readNodeLists } from './node-lists.ts';
 import { memberLists } from './nodes.ts';
 import { printableKey } from './place.ts';
 import {
@@ -78,7 +79,7 @@ export const move = defineCommand({
       ['--to', flags.to ?? flags.from],
     ] as const;
     const exercise = readExercise(context, scheme, flags, given);
-    const lists = exercise?.lists ?? memberLists(given);
+    const lists = exercise?.lists ?? memberLists(readNodeLists(context, given, flags.keys));
     const known = lists.flat().map(({ id }) => id);
     const [before, after] = lists.map((members) => withFailureDomains(members, flags, known)) as [
       Assigned['members'],
@@ -86,7 +87,7 @@ export const move = defineCommand({
     ];
     const changed = withFailures(after, flags);
     const replicas = wholeNumber('--replicas', flags.replicas, 1, 999_999) ?? null;
-    if (!exercise) warnAbout(context, scheme, [flags.from, flags.to ?? flags.from], [...before, ...after], replicas);
+    if (!exercise) warnAbout(context, scheme, [...before, ...after], replicas);
     const keys = exercise ? [...exercise.keys.keys()] : keysOf(context, flags);
     if (!exercise) warnOfHashedPositions(context, scheme, before, keys);
     const document = asBadInput(() => {

@@ -1,46 +1,54 @@
 /** Parses node lists like `a,b:2,10.0.1.1:11211:600`, and failure domains like `a=r1,b=r2`. */
+import { isIPv6 } from 'node:net';
 import { splitList } from '#cli/arguments.ts';
 import { member, type Member } from '#placement/placement.ts';
 import { BadInput } from '#cli/command.ts';
 import { cli } from '#cli/strings/strings.ts';
+import type { NodeList } from './node-lists.ts';
 
 const { wrong } = cli.place;
 
 /** Matches `NAME:NUMBER`, where the number is a weight or a port. */
 const NUMBERED = /^(.+):(\d+(?:\.\d+)?)$/s;
-/** Matches names that can be followed by a port: 10.0.1.1, host.example, [::1], localhost. */
+/** Matches addresses such as 10.0.1.1, host.example, [::1], localhost. */
 const ADDRESS = /^(?:[^:[\]]*\.[^:[\]]*|.*\[[^[\]]*\]|localhost)$/s;
-/** Matches an IPv6 address without brackets, whose last group looks like a weight. */
-const BARE_IPV6 = /^[\da-f]*(?::[\da-f]*){2,}$/i;
-const WEB_PORTS = ['80', '443'];
+const WEB_PORTS = new Set([80, 443]);
 const PORTS = { least: 1024, most: 65535 };
 
-/**
- * Parses several lists consistently. An entry is NAME, NAME:WEIGHT or NAME=WEIGHT. In NAME:PORT:WEIGHT, the port is
- * part of the name. A single number after an address is a port if it is 1024 to 65535, and otherwise a weight. After
- * any name, it is a port if two nodes in a list would otherwise have the same name, as in 127.0.0.1:90,127.0.0.1:91.
- */
-export function memberLists(lists: readonly (readonly [flag: string, text: string])[]): readonly (readonly Member[])[] {
-  const hosts = new Set(lists.flatMap(([, text]) => shared(splitList(text))));
-  return lists.map(([flag, text]) =>
-    splitList(text).map((entry) => {
-      if (entry === '') throw new BadInput(wrong.emptyName(flag));
-      const { id, weight } = read(entry, hosts);
-      if (id === '' || !(weight > 0 && weight < Infinity)) throw new BadInput(wrong.noWeight(flag, entry));
+/** An entry `NAME:N` whose number could be a port or a weight. */
+interface Numbered {
+  readonly flag: string;
+  readonly entry: string;
+  readonly name: string;
+  readonly number: number;
+  readonly looksLikePort: boolean;
+}
+
+type Reading = Pick<Member, 'id' | 'weight'>;
+
+/** Parses all lists of a command, so that `NAME:N` means the same in each. `help nodes` gives the rules. */
+export function memberLists(lists: readonly NodeList[]): readonly (readonly Member[])[] {
+  const hosts = new Set(lists.flatMap(([, entries]) => shared(entries)));
+  const readings = lists.map(([flag, entries]) => entries.map((entry) => read(flag, entry, hosts)));
+  const hasPorts = arePorts(readings.flat().filter((one) => 'number' in one));
+  const decide = ({ entry, name, number }: Numbered): Reading =>
+    hasPorts ? { id: entry, weight: 1 } : { id: name, weight: number };
+  return lists.map(([flag, entries], list) =>
+    readings[list]!.map((reading, index) => {
+      const { id, weight } = 'number' in reading ? decide(reading) : reading;
+      if (id === '' || !(weight > 0 && weight < Infinity)) throw new BadInput(wrong.noWeight(flag, entries[index]!));
       return member(id, { weight });
     }),
   );
 }
 
-/** Entries such as `beta:11211` or `10.0.1.1:80`, whose number was read as a weight but may be part of the address. */
-export function portLikeWeights(lists: readonly string[], members: readonly Member[]): readonly string[] {
-  const weighted = new Set(members.map(({ id, weight }) => `${id}:${weight}`));
-  return [...new Set(lists.flatMap(splitList))].filter((entry) => {
-    const [, name = '', number = ''] = NUMBERED.exec(entry) ?? [];
-    if (!weighted.has(`${name}:${Number(number)}`) || number.includes('.')) return false;
-    if (ADDRESS.test(name) || BARE_IPV6.test(name)) return true;
-    return (isPort(number) || WEB_PORTS.includes(number)) && !NUMBERED.test(name);
-  });
+/** Throws BadInput if some numbers look like ports and others like weights. */
+function arePorts(numbered: readonly Numbered[]): boolean {
+  const port = numbered.find(({ looksLikePort }) => looksLikePort);
+  const weight = numbered.find(({ looksLikePort }) => !looksLikePort);
+  if (port === undefined || weight === undefined) return port !== undefined;
+  if (numbered.every(({ name, number }) => !isAddress(name) && number < PORTS.least)) return false;
+  throw new BadInput(wrong.portsAndWeights(port, weight));
 }
 
 /** Returns the names that appear with more than one number. */
@@ -51,22 +59,32 @@ function shared(entries: readonly string[]): readonly string[] {
   return names.filter((name, i) => names.indexOf(name) !== i);
 }
 
-function read(entry: string, hosts: ReadonlySet<string>): Pick<Member, 'id' | 'weight'> {
+function read(flag: string, entry: string, hosts: ReadonlySet<string>): Reading | Numbered {
+  if (entry === '') throw new BadInput(wrong.emptyName(flag));
   const equals = entry.lastIndexOf('=');
   if (equals >= 0)
     return {
       id: entry.slice(0, equals),
       weight: /^\d+(?:\.\d+)?$/.test(entry.slice(equals + 1)) ? Number(entry.slice(equals + 1)) : Number.NaN,
     };
-  const [, name, number] = NUMBERED.exec(entry) ?? [];
-  // A name that ends in a colon is part of an IPv6 address such as fe80::1.
-  if (name === undefined || name.endsWith(':') || hosts.has(name) || (ADDRESS.test(name) && isPort(number!)))
+  const [, name, digits = ''] = NUMBERED.exec(entry) ?? [];
+  if (name === undefined || name.endsWith(':') || hosts.has(name)) return { id: entry, weight: 1 };
+  const number = Number(digits);
+  const looksLikePort = !digits.includes('.') && isPort(number);
+  if (isIPv6(entry)) {
+    if (isIPv6(name) && !looksLikePort) throw new BadInput(wrong.addressOrWeight({ flag, entry, name, number }));
     return { id: entry, weight: 1 };
-  return { id: name, weight: Number(number) };
+  }
+  if (NUMBERED.test(name) && !isIPv6(name)) return { id: name, weight: number };
+  return { flag, entry, name, number, looksLikePort };
 }
 
-function isPort(text: string): boolean {
-  return /^\d+$/.test(text) && Number(text) >= PORTS.least && Number(text) <= PORTS.most;
+function isAddress(name: string): boolean {
+  return ADDRESS.test(name) || isIPv6(name);
+}
+
+function isPort(number: number): boolean {
+  return WEB_PORTS.has(number) || (number >= PORTS.least && number <= PORTS.most);
 }
 
 /** Parses `a=r1,b=r2` for the known nodes. The text after the last = is the rack or zone. */

@@ -60,17 +60,28 @@ describe('place', () => {
     },
   );
 
-  test('keys are taken literally, including prototype names, digits, spaces, empty lines and carriage returns', async () => {
+  test('keys are taken literally, including prototype names, digits, spaces, empty lines and a lone carriage return', async () => {
     const { code, out, err } = await commandLine('place jump --nodes __proto__,toString --keys k --replicas 1 --json', {
-      files: { k: '__proto__\ntoString\n7\n a \n\nb\r\n7\n' },
+      files: { k: '__proto__\ntoString\n7\n a \n\nb\rc\n7\n' },
     });
-    expect([code, err]).toEqual([0, expect.stringContaining('a carriage return is part of 1 of 7 keys')]);
+    expect([code, err]).toEqual([0, '']);
     const { owners, loads } = JSON.parse(out) as PlaceDocument;
-    expect(Object.keys(owners).toSorted()).toEqual(['', ' a ', '7', '__proto__', 'b\r', 'toString']);
+    expect(Object.keys(owners).toSorted()).toEqual(['', ' a ', '7', '__proto__', 'b\rc', 'toString']);
     expect(new Set(Object.values(owners)).size).toBeLessThanOrEqual(2);
     expect(Object.keys(loads)).toEqual(['__proto__', 'toString']);
     expect(Object.values(loads).reduce((sum, load) => sum + load, 0)).toBe(7);
   });
+
+  test.each(['user:1\r\nb\r\n', 'user:1\r\nb\n', 'user:1\r\nb', 'user:1\r\nb\r', 'user:1\rb\r'])(
+    'the line breaks in %j are not part of a key',
+    async (k) => {
+      const { out, err } = await commandLine('place redis --nodes a,b,c --keys k --json', { files: { k } });
+      const { slots, owners } = JSON.parse(out) as PlaceDocument;
+      expect([slots, owners['user:1'], err]).toEqual([{ 'user:1': 10_778, b: 3_300 }, 'b', '']);
+      const moved = await documentOf<MoveDocument>('move redis --from a --to b --keys k', { k });
+      expect(Object.keys(moved.keys)).toEqual(['user:1', 'b']);
+    },
+  );
 
   test('keys can come from stdin, lack a final newline, be absent or be empty', async () => {
     expect(Object.keys((await placed('mod --nodes a --keys -')).owners)).toEqual(['x', 'y']);

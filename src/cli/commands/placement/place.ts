@@ -8,6 +8,7 @@ import { placementStrings } from '#placement/strings/strings.ts';
 import { wholeNumber } from '#cli/arguments.ts';
 import { BadInput, defineCommand, EXIT, table, writeJson } from '#cli/command.ts';
 import type { PlaceDocument, Points } from '#cli/documents.ts';
+import { readNodeLists } from './node-lists.ts';
 import { memberLists } from './nodes.ts';
 import {
   withFailures,
@@ -37,7 +38,8 @@ export const place = defineCommand({
       value: 'LIST',
       usage: 'required',
       example: 'a:weight,b,…',
-      about: 'the node names, with optional weights: a,b:2,10.0.1.1:11211:600 (see: help nodes)',
+      about:
+        'the node names, with optional weights, as in a,b:2,10.0.1.1:11211:600; or a file or a count (see: help nodes)',
     },
     keys: PLACING_FLAGS.keys,
     replicas: {
@@ -67,7 +69,7 @@ export const place = defineCommand({
     const settings = settingsOf(scheme, flags);
     const given = [['--nodes', flags.nodes]] as const;
     const exercise = readExercise(context, scheme, flags, given);
-    const listed = (exercise?.lists ?? memberLists(given))[0]!;
+    const listed = (exercise?.lists ?? memberLists(readNodeLists(context, given, flags.keys)))[0]!;
     const members = withFailures(
       withFailureDomains(
         listed,
@@ -78,7 +80,7 @@ export const place = defineCommand({
     );
     const count = wholeNumber('--replicas', flags.replicas, 1, 999_999) ?? null;
     const apart = flags.apart === undefined ? apartOf(members) : apartNamed(flags.apart);
-    if (!exercise) warnAbout(context, scheme, [flags.nodes], members, count);
+    if (!exercise) warnAbout(context, scheme, members, count);
     const keys = exercise ? [...exercise.keys.keys()] : keysOf(context, flags);
     if (!exercise) warnOfHashedPositions(context, scheme, members, keys);
     const document = asBadInput((): PlaceDocument => {

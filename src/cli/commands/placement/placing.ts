@@ -4,12 +4,11 @@ import type { IgnoreRule } from '#cli/ignored-flags.ts';
 import { schemeOf as schemeNamed, settingsOf as allSettings } from '#library/place.ts';
 import type { Member, Scheme, Settings } from '#placement/placement.ts';
 import { SCHEMES } from '#placement/schemes/schemes.ts';
-import { splitList, settingsIn } from '#cli/arguments.ts';
+import { settingsIn } from '#cli/arguments.ts';
 import { BadInput, type Context } from '#cli/command.ts';
 import { SET_FLAG, type FlagTable, type FlagValues } from '#cli/flags.ts';
 import { textOf } from '#cli/input.ts';
-import { isMissing } from '#cli/file-text.ts';
-import { domains, namesOf, portLikeWeights } from './nodes.ts';
+import { domains, namesOf } from './nodes.ts';
 import { cli } from '#cli/strings/strings.ts';
 
 const { wrong } = cli.place;
@@ -19,7 +18,7 @@ export const PLACING_FLAGS = {
   keys: {
     value: 'FILE|-',
     usage: 'required',
-    about: 'a file with one key per line, or - for stdin; spaces, empty lines and carriage returns are taken literally',
+    about: 'a file with one key per line, or - for stdin; spaces and empty lines are taken literally',
   },
   'ring-size': {
     value: 'N',
@@ -89,34 +88,14 @@ export function ignoredInPlacing(
   ];
 }
 
-export const FILE_NAME = /\.(?:txt|[ct]sv|json|ya?ml|conf|cfg|ini|li?st)$/i;
-
-/**
- * Warns about likely mistakes: ports read as weights, counts or files read as names, weights or replicas that the scheme ignores,
- * and names like `a;b`, `5` or `b:50%`.
- */
-export function warnAbout(
-  context: Context,
-  scheme: Scheme,
-  lists: readonly string[],
-  members: readonly Member[],
-  replicas: number | null,
-): void {
-  const ports = portLikeWeights(lists, members);
-  if (ports.length > 0) context.warn(cli.place.portLikeWeights(ports));
+/** Warns about weights or replicas that the scheme ignores, and about likely mistakes such as the names `a;b`, `5` or `b:50%`. */
+export function warnAbout(context: Context, scheme: Scheme, members: readonly Member[], replicas: number | null): void {
   if (!scheme.weights && members.some(({ weight }) => weight !== 1)) context.warn(cli.place.noWeights(scheme.id));
   if (scheme.singleCopy && (replicas ?? 1) > 1) context.warn(cli.place.noReplicas(scheme.id));
   const names = [...new Set(members.map(({ id }) => id))];
   // All-numeric lists are fine, but a lone number among other names probably comes from a decimal comma.
   const isNumber = (name: string): boolean => /^\d+$/.test(name);
-  const counts = new Set(lists.map((list) => list.trim()).filter(isNumber));
-  for (const count of counts) context.warn(cli.place.countAsName(count));
-  const entries = new Set(lists.flatMap(splitList));
-  const isFile = (name: string): boolean => FILE_NAME.test(name) || (lists.includes(name) && !isMissing(context, name));
-  for (const name of names.filter((one) => entries.has(one) && isFile(one))) context.warn(cli.place.fileAsName(name));
-  const odd = names.filter(
-    (name) => /[;%\s]/.test(name) || (isNumber(name) && !counts.has(name) && !names.every(isNumber)),
-  );
+  const odd = names.filter((name) => /[;%\s]/.test(name) || (isNumber(name) && !names.every(isNumber)));
   if (odd.length > 0) context.warn(cli.place.oddNames(odd));
 }
 
@@ -128,24 +107,18 @@ export function warnOfHashedPositions(
   keys: readonly string[],
 ): void {
   const areNumbers = (names: readonly string[]): boolean =>
-    names.length > 0 && names.every((name) => /^\d+\r?$/.test(name));
+    names.length > 0 && names.every((name) => /^\d+$/.test(name));
   // One of the positions may be 1, which is also the default weight.
   const weighted = members.filter(({ weight }) => weight !== 1).length;
   const mayBePositions = areNumbers(members.map(({ id }) => id)) || weighted >= Math.max(1, members.length - 1);
   if (scheme.id === 'ring' && mayBePositions && areNumbers(keys)) context.warn(cli.place.hashedPositions);
 }
 
-/**
- * Every line is a key, including spaces, empty lines and carriage returns. The final newline does not start another
- * key.
- */
+/** Every line is a key, including spaces and empty lines. The final line break does not start another key. */
 export function keysOf(context: Context, { keys }: PlacingFlags): readonly string[] {
   if (keys === undefined) throw new BadInput(cli.wrong.missing('--keys'));
   const text = textOf(context, keys);
-  const lines = text === '' ? [] : text.replace(/\n$/, '').split('\n');
-  const withReturn = lines.filter((line) => line.includes('\r')).length;
-  if (lines.length > 0 && lines.every((line) => line.endsWith('\r')) && text.includes('\n'))
-    context.warn(cli.place.carriageReturns(keys));
-  else if (withReturn > 0) context.warn(cli.place.someCarriageReturns(keys, withReturn, lines.length));
-  return lines;
+  // A lone carriage return is part of a key, unless the file has no other line breaks.
+  const lines = text.split(text.includes('\n') ? /\r?\n|\r$/ : '\r');
+  return lines.at(-1) === '' ? lines.slice(0, -1) : lines;
 }

@@ -1,13 +1,14 @@
 /** The input of `place` and `move` with --ring-size, where nodes and keys have given positions. */
 import { BadInput, type Context } from '#cli/command.ts';
-import { isMissing, textOf } from '#cli/file-text.ts';
+import { textIfPresent, textOf } from '#cli/file-text.ts';
 import { cli, LANGUAGE } from '#cli/strings/strings.ts';
 import { asBadInput, withPositions } from '#library/place.ts';
 import { findDoubt, readKeys, readServers } from '#placement/exercise.ts';
 import type { Member, Scheme } from '#placement/placement.ts';
 import { readRingSize, writeEntries } from '#placement/read-positions.ts';
 import { placementStrings } from '#placement/strings/strings.ts';
-import { FILE_NAME, type PlacingFlags } from './placing.ts';
+import { FILE_NAME, type GivenList } from './node-lists.ts';
+import type { PlacingFlags } from './placing.ts';
 
 export interface Exercise {
   readonly scheme: Scheme;
@@ -22,7 +23,7 @@ export function readExercise(
   context: Context,
   scheme: Scheme,
   flags: PlacingFlags,
-  given: readonly (readonly [flag: string, value: string])[],
+  given: readonly GivenList[],
 ): Exercise | null {
   const { 'ring-size': sizeText, hash, set = [] } = flags;
   if (sizeText === undefined) return null;
@@ -30,8 +31,8 @@ export function readExercise(
   if (hash !== undefined || set.length > 0) throw new BadInput(cli.place.wrong.nothingHashed);
   const size = asBadInput(() => readRingSize(sizeText), '--ring-size: ');
   const read = <T>(flag: string, value: string, parse: (text: string) => T): T => {
-    const isFile = FILE_NAME.test(value) || !isMissing(context, value);
-    return asBadInput(() => parse(isFile ? textOf(context, value) : value), `${flag}: `);
+    const text = FILE_NAME.test(value) ? textOf(context, value) : (textIfPresent(context, value) ?? value);
+    return asBadInput(() => parse(text), `${flag}: `);
   };
   const lists: (readonly Member[])[] = [];
   for (const [flag, value] of given) lists.push(read(flag, value, (text) => readServers(text, size, lists[0])));
