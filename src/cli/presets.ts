@@ -4,13 +4,13 @@ import type { Shared } from '#app/share/shared.ts';
 import { parseScenarioAddress } from '#app/site/address/site-address.ts';
 import { matchName } from '#base/names.ts';
 import { play } from '#kernel/replay.ts';
-import { clockSchedulerUntil } from '#kernel/schedule.ts';
+import { clockSchedulerUntil, scriptScheduler } from '#kernel/schedule.ts';
 import { withSuggestion } from '#library/input.ts';
 import { isOwnPlugin } from '#model/own-tests.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Millis } from '#model/protocol.ts';
 import { presetNamed, presetUnderName, type ScenarioPreset } from '#model/scenario-preset.ts';
-import type { Scenario } from '#model/trace.ts';
+import type { Scenario, Scripted } from '#model/trace.ts';
 import { LIMITS } from '#model/world.ts';
 import { BadInput, pluginOf, type Context } from './command.ts';
 import { isMissing } from './file-text.ts';
@@ -56,8 +56,11 @@ export function playScenario(
   scenario: Scenario,
   until: Millis,
   events: number = LIMITS.moments,
+  actions: readonly Scripted[] = [],
 ): Shared {
+  const script = actions.filter(([seq, at]) => seq < events && at <= until);
+  const scheduler = scriptScheduler(script, clockSchedulerUntil(scenario, until));
   let length = 0;
-  for (const { world } of play(protocol, scenario, clockSchedulerUntil(scenario, until), events)) length = world.seq;
-  return { trace: { version: 1, scenario, script: [], length }, position: length, checksum: null };
+  for (const { world } of play(protocol, scenario, scheduler, events)) length = world.seq;
+  return { trace: { version: 1, scenario, script, length }, position: length, checksum: null };
 }

@@ -59,7 +59,7 @@ test.each<[RunOptions, string]>([
   [{ servers: 4 }, 'serve-unready joining-not-written replicas-down'],
   [{ servers: 6 }, ''],
   [{ servers: 9 }, ''],
-  [{ servers: [...'abcdefg'] }, ''],
+  [{ servers: Array.from('abcdefg') }, ''],
   [{ servers: 3, plan: '100ms request c1 put y 1' }, ''],
   [{ clients: 1 }, PARTITIONED_CLIENTS],
   [{ clients: ['ann', 'bo'] }, ''],
@@ -118,7 +118,7 @@ test('a smaller ring keeps the racks of its remaining servers', () => {
 });
 
 test('the plan and the settings use the user’s names', () => {
-  const options = { servers: [...'abcdef'], clients: ['ann'] };
+  const options = { servers: Array.from('abcdef'), clients: ['ann'] };
   expect(fitted(ring, 'add-a-server', options).config['members']).toBe('a b c d e');
   expect(linesOf(ring, 'add-a-server', options)[0]).toBe('100ms request ann>f join f');
 });

@@ -5,6 +5,7 @@ import { askStrings } from '#app/play/ask/strings/en.ts';
 import { warnOfIdleLines } from '#cli/diagnosis.ts';
 import type { AskAnswer } from '#library/ask-types.ts';
 import { askAbout } from '#library/ask.ts';
+import { LIMITS } from '#model/world.ts';
 import { BadInput, defineCommand, EXIT, type Context } from '#cli/command.ts';
 import { isMissing } from '#cli/file-text.ts';
 import { hideFlags, JSON_FLAG, type FlagValues } from '#cli/flags.ts';
@@ -70,12 +71,15 @@ async function openState(
   if (source === undefined && flags.scenario === undefined) throw new BadInput(cli.ask.noSource);
   const isSaved = source !== undefined && (isFileOrLink(source) || !isMissing(context, source));
   if (isSaved && sources.length === 1 && Object.keys(flags).length === 0) return openScenario(context, source);
-  const { plugin, scenario, end, names = [] } = await setUpRun(context, flags, sources);
+  const { plugin, scenario, script, recording, isReplay, end, names = [] } = await setUpRun(context, flags, sources);
+  if (isReplay) return { plugin, shared: recording!.shared, loadError: null };
   // A flag such as --servers must not move the question away from the state that the file describes.
-  const staysAtStart = (isSaved || names.length > 0) && (flags.until ?? flags.events ?? flags.plan) === undefined;
-  const [until, events] = staysAtStart ? [0, 0] : end;
-  if (flags.plan !== undefined) warnOfIdleLines(context, plugin, scenario, { until, events });
-  return { plugin, shared: playScenario(plugin, scenario, until, events), loadError: null, names };
+  const isFile = isSaved || names.length > 0 || recording !== undefined;
+  const staysInPlace = isFile && (flags.until ?? flags.events ?? flags.plan) === undefined;
+  const opening = recording?.shared.position ? ([recording.opensAt, LIMITS.moments] as const) : ([0, 0] as const);
+  const [until, events] = staysInPlace ? opening : end;
+  if (flags.plan !== undefined && script.length === 0) warnOfIdleLines(context, plugin, scenario, { until, events });
+  return { plugin, shared: playScenario(plugin, scenario, until, events, script), loadError: null, names };
 }
 
 function linesOf(

@@ -13,7 +13,7 @@ export const plansHelpEnglish = {
   ],
   fileNotes: [
     'A scenario or a run is stored as JSON. Only `consensusLab` and `protocol` are required.',
-    '`--save` and the web page write runs, which also have `script`, `length`, `position` and `checksum`. The script lists the user’s actions. For example, `"231 1204ms crash n3"` crashes n3 after event 231. `store --save` adds `measure`, with the `duration` and the `warmUp` in milliseconds.',
+    '`--save` and the web page write runs, which also have `script`, `length`, `position`, `checksum` and `planChecksum`. The script lists the user’s actions. For example, `"231 1204ms crash n3"` crashes n3 after event 231. `store --save` adds `measure`, with the `duration` and the `warmUp` in milliseconds.',
     'A comparison is stored as the file of run A plus the field `comparison`, which contains `b` (run B), `ms` and `unlocked`.',
     '`"stopped": ["n2"]` lists the servers that are down at the start, and `disks` says what each server has stored by then. All fields of a disk are optional. The built-in subjects that are not named below always start empty.',
     'A Raft disk has `currentTerm`, `votedFor`, `members`, `learners` and `log`. An entry is a term, or an object such as `{"term": 1, "command": "put x 1"}`. If a log begins at a later index, as in `{"index": 10, "term": 3}`, all servers share a snapshot of the earlier entries, such as `{"index": 9, "term": 3}`.',

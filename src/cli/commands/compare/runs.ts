@@ -1,5 +1,5 @@
 /** Builds the two runs from the arguments of `compare`. */
-import { firstBranch, type Branch } from '#app/run/branch.ts';
+import type { Branch } from '#app/run/branch.ts';
 import type { Setup } from '#app/play/compare/counterpart.ts';
 import { forProtocol } from '#app/play/compare/other-protocol.ts';
 import { startProblem } from '#app/share/start-problem.ts';
@@ -14,6 +14,7 @@ import { BadInput, pluginOf, type Context } from '#cli/command.ts';
 import { hideFlags, JSON_FLAG, OFF_FLAG, ON_FLAG, SET_FLAG, type FlagTable, type FlagValues } from '#cli/flags.ts';
 import { requireLoaded, isLink, openRun, openScenario, textOf, type Whole, sourcesOfRuns } from '#cli/input.ts';
 import {
+  baseForNewRun,
   baseOf,
   CLUSTER_FLAGS,
   defaultEndOf,
@@ -25,6 +26,7 @@ import {
 } from '#cli/commands/run.ts';
 import { isCodeFile } from '#cli/own-file.ts';
 import { warnOfCorrectedRun, warnOfPlan } from '#cli/diagnosis.ts';
+import { repeatActions, warnOfNewRun } from '#cli/recording.ts';
 import { cli, LANGUAGE } from '#cli/strings/strings.ts';
 import { badInputOf } from '#library/input.ts';
 import { partsOf } from '#library/scenario-parts.ts';
@@ -86,7 +88,7 @@ export function runsOf(context: Context, flags: Flags, positionals: readonly str
 }
 
 async function newRuns(context: Context, flags: Flags, first?: string, second?: string): Promise<Runs> {
-  const base = await baseOf(context, flags, first === undefined ? [] : [first]);
+  const base = baseForNewRun(await baseOf(context, flags, first === undefined ? [] : [first]));
   if (second === undefined && !Object.keys(flags).some((flag) => flag.startsWith('b-')))
     throw new BadInput(cli.compare.noSecond);
   const a = { plugin: base.plugin, scenario: scenarioOf(context, flags, base) };
@@ -103,13 +105,19 @@ async function newRuns(context: Context, flags: Flags, first?: string, second?: 
   const leftOut = flags['b-plan'] === undefined ? translated.leftOut : [];
   if (leftOut.length > 0) context.warn(problems.leftOut(LETTERS[1], leftOut));
   if (a.plugin !== b.plugin && Object.keys(a.scenario.disks).length > 0) context.warn(problems.noDisks);
+  if (base.recording !== undefined) warnOfNewRun(context, base.recording, a);
+  const begin = async (side: 0 | 1, setup: Setup): Promise<Branch> => {
+    const { trace, leftOut: skipped } = await repeatActions(base.recording, setup);
+    if (skipped.length > 0) context.warn(`${LETTERS[side]}: ${cli.recording.notRepeated(skipped)}`);
+    return replayed({ plugin: setup.plugin, shared: { trace, position: 0, checksum: null } });
+  };
   const flagsOfB = {
     ...flags,
     ...('b-plan' in flags && { plan: flags['b-plan'] }),
     ...('b-set' in flags && { set: flags['b-set'] }),
   };
   return {
-    branches: [firstBranch(a.plugin, a.scenario), firstBranch(b.plugin, b.scenario)],
+    branches: [await begin(0, a), await begin(1, b)],
     until: Math.max(defaultEndOf(a.scenario, base, flags.plan), defaultEndOf(b.scenario, base, flagsOfB.plan)),
     areOpenEnded: [isOpenEnded(base, flags), isOpenEnded(base, flagsOfB)],
     leftOut,
@@ -158,7 +166,7 @@ async function savedPair(context: Context, word: string): Promise<readonly [Whol
   return [a, requireLoaded(word, await paired.open(sourcesOfRuns(context))), paired.time ?? 0];
 }
 
-async function replayed({ plugin, shared }: Whole): Promise<Branch> {
+async function replayed({ plugin, shared }: Pick<Whole, 'plugin' | 'shared'>): Promise<Branch> {
   const { branch, loadError } = await replayInSlices(plugin, shared, () => undefined);
   if (loadError !== null) throw badInputOf(loadError);
   return branch;
