@@ -178,6 +178,21 @@ test('an error in a history is reported, and the history is kept', async ({ lab,
   await expect(view.getByRole('alert')).toContainText('torn.edn could not be checked.');
 });
 
+test('a lost write fails, and has no verdict with the register of Knossos', async ({ lab, page }) => {
+  await lab.openAt(40);
+  const operation = (f: string, value: string): string =>
+    `${line(0, 'invoke', f, value)}\n${line(0, 'ok', f, value)}\n`;
+  await lab.drop('lost.edn', operation('write', '1') + operation('read', 'nil'));
+  const view = page.getByRole('main', { name: 'Check a history' });
+  const headline = (text: string) => view.getByRole('status').getByText(text, { exact: true });
+  await expect(headline('Not linearizable')).toBeVisible();
+  await view.getByRole('combobox', { name: 'Model' }).selectOption('Register (Knossos)');
+  await expect(headline('Unknown whether linearizable')).toBeVisible();
+  await expect(view).toContainText('passes only because this model does not check reads of nil');
+  await view.getByRole('button', { name: 'Compare-and-set register' }).click();
+  await expect(headline('Not linearizable')).toBeVisible();
+});
+
 test('a field that the model does not use is settled with a button', async ({ lab, page }) => {
   await openStale(lab, page);
   const view = page.getByRole('main', { name: 'Check a history' });

@@ -37,10 +37,12 @@ function ownVerdict({ plugin, scenario, events }: Run): HistoryVerdict {
   return check(operationsAsked(plugin, scenario, events), specModel(spec, initial), BUDGET).verdict;
 }
 
-function verdictOn(run: Run, format: 'edn' | 'json'): HistoryVerdict {
+/** `nothing-read` is the unknown verdict of a history that has only updates. */
+function verdictOn(run: Run, format: 'edn' | 'json'): HistoryVerdict | 'nothing-read' {
   const answer = runToEnd(answering(readHistory([...formats[format](run)].join('\n')), {}, BUDGET));
   expect(answer.unusedFields.map(({ text }) => text.en)).toEqual([]);
-  return answer.checkResult.verdict;
+  const { verdict } = answer.checkResult;
+  return verdict === 'unknown' && answer.coverage.isEmpty ? 'nothing-read' : verdict;
 }
 
 test.each(plugins)('$name', { tags: 'slow' }, async ({ load }) => {
@@ -58,7 +60,8 @@ test.each(plugins)('$name', { tags: 'slow' }, async ({ load }) => {
     }
     const verdict = verdictOn(run, 'edn');
     expect(verdictOn(run, 'json')).toBe(verdict);
-    if (lacksOf('edn', run).length === 0) expect([scenario.plan, verdict]).toEqual([scenario.plan, ownVerdict(run)]);
+    const own = verdict === 'nothing-read' ? true : verdict;
+    if (lacksOf('edn', run).length === 0) expect([scenario.plan, ownVerdict(run)]).toEqual([scenario.plan, own]);
     else expect(plugin.guarantee(scenario) !== 'linearizable' || Object.keys(scenario.disks).length > 0).toBe(true);
   }
 });
