@@ -114,6 +114,25 @@ describe('a saved run', () => {
     expect(await documentOf(await save('500ms crash n1'))).toMatchObject({ code: 4, undecided: 'nothing-to-judge' });
   });
 
+  test('may read the values on its starting disks', { tags: 'slow' }, async () => {
+    const disk = { store: { x: '7' } };
+    const [servers, disks] = [['n1', 'n2', 'n3'], { n1: disk, n2: disk, n3: disk }];
+    const files: { [path: string]: string } = {
+      'start.json': JSON.stringify({
+        consensusLab: 12,
+        protocol: 'ring',
+        servers,
+        disks,
+        plan: ['100ms request c1 get x'],
+      }),
+    };
+    await commandLine('run start.json --until 1s --save run.json', { plugins, files });
+    const exported = await commandLine('trace run.json --format edn', { plugins, files });
+    expect(exported.err).not.toContain('data on disk');
+    expect(await documentOf(exported.out)).toMatchObject({ code: 0, operations: 2 });
+    expect(await documentOf(files['run.json']!, '--model key-value')).toMatchObject({ code: 0, operations: 2 });
+  });
+
   test('that replays differently has no verdict', { tags: 'slow' }, async () => {
     const saved = await save('500ms write x = 1\n700ms read x');
     expect(await documentOf(saved)).toMatchObject({ code: 0 });

@@ -10,6 +10,7 @@ import { checkingHistory, isVacuous, withoutVerdict } from '#checks/histories/ch
 import type { HistoryEvent } from '#checks/histories/event.ts';
 import { checkerFor, chooseChecker, consistencyNamed } from '#checks/histories/choose-checker.ts';
 import { initialValue } from '#checks/histories/initial.ts';
+import { withInitialWrites } from '#checks/histories/initial-writes.ts';
 import { TIME_LIMIT_SECONDS } from '#checks/histories/limits.ts';
 import { MODEL_NAMES } from '#checks/histories/model-for.ts';
 import { PROMISES, type Question } from '#checks/histories/question.ts';
@@ -232,7 +233,8 @@ async function runCase(context: Context, file: string, question: Options): Promi
     [['key', 'time', 'returns', 'ignore'], !usesModel, cli.ignored.savedRun],
   ]);
   if (usesModel) {
-    const history = { events: withoutBroadcasts(historyOf(plugin, scenario, run.events)), defaults };
+    const seen = withoutBroadcasts(historyOf(plugin, scenario, run.events));
+    const history = { events: initial === undefined ? withInitialWrites(seen, plugin.spec, scenario) : seen, defaults };
     return {
       format: 'run',
       differs: differed,

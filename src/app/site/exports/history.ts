@@ -3,9 +3,11 @@
  * other checkers.
  */
 import { NEMESIS, type HistoryEvent } from '#checks/histories/event.ts';
+import { withInitialWrites } from '#checks/histories/initial-writes.ts';
 import { checkOf, historyOf } from '#checks/histories/run.ts';
 import { historyToEdn, historyToJson } from '#checks/histories/write.ts';
 import type { Plain } from '#model/protocol.ts';
+import { isStartKnown } from '#model/spec.ts';
 import type { Format, Run } from './events.ts';
 import { exportStrings } from './strings/en.ts';
 
@@ -18,14 +20,9 @@ export function historyLacks({ plugin, scenario, language }: Run): readonly stri
   const { spec } = plugin;
   const guarantee = plugin.guarantee(scenario);
   const promisesLess = guarantee === 'convergent' || guarantee === 'sequential';
-  const isGiven = initialWrites({ plugin, scenario }) === null && Object.keys(scenario.disks).length > 0;
+  const isGiven = spec === null ? Object.keys(scenario.disks).length > 0 : !isStartKnown(spec, scenario.disks);
   if (spec === null && plugin.protocol.attached === undefined) return [strings.noSpecification];
   return [...(promisesLess ? [strings.noPromise] : []), ...(isGiven ? [strings.disks] : [])];
-}
-
-/** The initial values are exported as a transaction, so a store without transactions cannot express them. */
-function initialWrites({ plugin: { spec }, scenario }: Pick<Run, 'plugin' | 'scenario'>): Plain {
-  return spec?.store === undefined ? (spec?.given?.(scenario.disks) ?? null) : null;
 }
 
 /** The operation names used by Jepsen's register tests. */
@@ -37,7 +34,7 @@ const REGISTER: { readonly [f: string]: string } = { get: 'read', put: 'write', 
  * are kept.
  */
 function history({ plugin, scenario, events }: Run): readonly HistoryEvent[] {
-  const seen = historyOf(plugin, scenario, events);
+  const seen = withInitialWrites(historyOf(plugin, scenario, events), plugin.spec, scenario);
   if (plugin.exported !== undefined) {
     const named = Object.entries(checkOf(plugin, scenario)).map(([option, name]) => [`check-${option}`, name]);
     return seen.map((event, at) => (at === 0 ? { ...event, extra: Object.fromEntries(named) } : event));
@@ -45,10 +42,7 @@ function history({ plugin, scenario, events }: Run): readonly HistoryEvent[] {
   const asked = seen.filter(({ type }) => type === 'invoke');
   if (asked.every(({ f }) => Object.hasOwn(REGISTER, f)) && !hasLostValue(seen))
     return seen.map((event) => ({ ...event, f: REGISTER[event.f] ?? event.f }));
-  return [...beginning(initialWrites({ plugin, scenario }) ?? {}), ...seen].map((event, index) => ({
-    ...event,
-    index,
-  }));
+  return seen;
 }
 
 /** Whether a read returned nothing for a key that definitely had a value before the read began. */
@@ -64,16 +58,4 @@ function hasLostValue(events: readonly HistoryEvent[]): boolean {
     held.add(key);
     return false;
   });
-}
-
-/** A history starts empty, so the initial disk contents are written by an extra transaction. */
-function beginning(store: Plain): readonly HistoryEvent[] {
-  const value = Object.entries(store as { readonly [key: string]: Plain }).map(([key, one]) => ['w', key, one]);
-  const event = { index: 0, time: 0, process: 0, f: 'txn', value };
-  return value.length === 0
-    ? []
-    : [
-        { ...event, type: 'invoke' },
-        { ...event, type: 'ok' },
-      ];
 }
