@@ -70,6 +70,14 @@ export function firstBranch(general: ProtocolPlugin, scenario: Scenario, origin?
   };
 }
 
+/** For each event that was repeated with the current code, the event of the old recording that it stands for. */
+export const recordedEvents = new WeakMap<Moment, Moment>();
+
+/** Returns the old recording's event for a repeated one, and any other event itself. */
+export function asRecorded(moment: Moment): Moment {
+  return recordedEvents.get(moment) ?? moment;
+}
+
 /** Returns a branch that shares everything up to `seq` and has its own columns after that. */
 export function forked(branch: Branch, id: BranchId, name: string, seq: number): Branch {
   return { ...cutAfter(branch, seq), id, name, parent: { branch: branch.id, seq } };

@@ -1,10 +1,12 @@
-/** What is known about a run because of how it was opened. It does not affect the run, and no file keeps it. */
+/** What is known about a run because of how it was opened. It does not affect the replay, and no file keeps it. */
 import type { Plain } from '#model/protocol.ts';
 import type { Sentence } from '#model/sentence.ts';
 
 export interface Provenance {
-  /** A search chose the settings, so the user gets no advice on them. This is the only field that a link keeps. */
+  /** A search chose the settings, so the user gets no advice on them. A link keeps this. */
   readonly hasRandomSettings?: boolean;
+  /** The run was made to show its old code, so the user's actions keep that code. A link keeps this too. */
+  readonly keepsCode?: boolean;
   /** The fixes that the run lacks because it came in an old format. */
   readonly omittedFixes?: OmittedFixes | undefined;
   /** The format of a scenario file that runs differently now that the lab has corrected its code. */

@@ -1,7 +1,7 @@
 /** What a guide has shown so far, so that the reader can go back to it. */
 import type { Trace } from '#model/trace.ts';
 import type { Moment } from '#model/world.ts';
-import type { Branch } from '#app/run/branch.ts';
+import { asRecorded, type Branch } from '#app/run/branch.ts';
 import type { Lab } from '#app/lab.ts';
 import { translateDisplay } from './translate-captions.ts';
 import type { Progress, GuideDisplay } from './guide-state.ts';
@@ -37,7 +37,10 @@ export async function returnTo(lab: Lab, { moment, run, undoable }: GuideSnapsho
   await lab.screen.queue(async () => undefined);
 }
 
-const isOn = (branch: Branch, { moment }: GuideSnapshot): boolean => branch.moments[moment.world.seq] === moment;
+function isOn({ moments }: Branch, { moment }: GuideSnapshot): boolean {
+  const there = moments[moment.world.seq];
+  return there !== undefined && asRecorded(there) === asRecorded(moment);
+}
 
 export class GuideSnapshots {
   private marks: readonly GuideSnapshot[] = [];

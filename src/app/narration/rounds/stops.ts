@@ -7,16 +7,18 @@ import { MOST_EVENTS_AHEAD, Reading } from './reading.ts';
 import { loadVoice } from './voice.ts';
 
 /** By the initial moment, so that all branches of a run share one reading, and it is dropped with them. */
-const readings = new WeakMap<Moment, Map<Language, Reading>>();
+const readings = new WeakMap<Moment, Map<string, Reading>>();
 
 /** Rejects if the protocol's story cannot be fetched. It can be retried. */
 export async function readingOf(branch: Branch, language: Language): Promise<Reading> {
   const { plugin, scenario, wholePlan, moments } = branch;
   const voice = await loadVoice(plugin, wholePlan ? { ...scenario, plan: wholePlan } : scenario, language);
   const first = moments[0]!;
-  const known = readings.get(first) ?? new Map<Language, Reading>();
-  const reading = known.get(language) ?? new Reading(voice, first);
-  readings.set(first, known.set(language, reading));
+  const known = readings.get(first) ?? new Map<string, Reading>();
+  // An old recording's branches may go on with the current code.
+  const key = `${language} ${scenario.uncorrected === undefined}`;
+  const reading = known.get(key) ?? new Reading(voice, first);
+  readings.set(first, known.set(key, reading));
   return reading;
 }
 

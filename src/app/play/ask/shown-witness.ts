@@ -1,5 +1,5 @@
 /** Which branches on the page show the answer to a question. This is the only part of `ask` that every run loads. */
-import type { Branch } from '#app/run/branch.ts';
+import { asRecorded, type Branch } from '#app/run/branch.ts';
 import type { Caption } from '#model/origin.ts';
 import type { Millis } from '#model/protocol.ts';
 import type { Phrase, Questioner } from '#model/question.ts';
@@ -35,7 +35,7 @@ export function startOfWitness({ script, moments }: Branch): Moment | undefined 
 
 export function witnessIn(branch: Branch): ShownWitness | undefined {
   const start = startOfWitness(branch);
-  return start && shownWitnesses.get(start);
+  return start && (shownWitnesses.get(start) ?? shownWitnesses.get(asRecorded(start)));
 }
 
 /** The event at which the branch has shown what was asked. Next round stops there and states the result. */

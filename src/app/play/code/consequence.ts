@@ -14,7 +14,7 @@ import { cachedPerObject } from '#base/maps.ts';
 import type { PluginSource } from '#model/plugin.ts';
 import type { RuleId } from '#model/protocol.ts';
 import type { Moment } from '#model/world.ts';
-import { asFinding } from '#app/share/shared.ts';
+import { asFinding, withOldCodeKept } from '#app/share/shared.ts';
 import { isChangedBy } from './changes.ts';
 import { stepOfEvent, stepOfRound, type ShownStep } from './steps.ts';
 
@@ -53,7 +53,8 @@ export async function visitViolation(
   const earlier = visitOf(lab).getState();
   const left = controller.interrupt();
   const from = earlier !== null && isVisiting(earlier, left.run) ? earlier.from : left;
-  await lab.openShared(opened.plugin, asFinding(opened.plugin, { ...opened.shared, position: 0 }), null, true);
+  const run = withOldCodeKept(asFinding(opened.plugin, { ...opened.shared, position: 0 }));
+  await lab.openShared(opened.plugin, run, null, true);
   const { branch, language } = lab.store.getState();
   const violation = branch.moments.at(-1)!;
   const { step, to } = findStop(await readingOf(branch, language), branch, rule);

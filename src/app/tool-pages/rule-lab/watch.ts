@@ -5,7 +5,7 @@ import type { Lab } from '#app/lab.ts';
 import { beginScenario } from '#app/play/scenarios/open-scenario.ts';
 import { CLOSED } from '#app/screen/drawers.ts';
 import { guideThrough } from '#app/tool-pages/explore/watch.ts';
-import { asFinding } from '#app/share/shared.ts';
+import { asFinding, withOldCodeKept } from '#app/share/shared.ts';
 import { scenarioToWatch } from './rule-scenario.ts';
 import type { KnownViolation } from './violation.ts';
 
@@ -41,6 +41,7 @@ async function openViolation(
   }
   await guideThrough(lab, property, async () => {
     const { shared } = await decodeLink(plugins, fragment);
-    return (await lab.openShared(plugin, asFinding(plugin, { ...shared!, position: 0 }), null, canUndo)) === null;
+    const run = withOldCodeKept(asFinding(plugin, { ...shared!, position: 0 }));
+    return (await lab.openShared(plugin, run, null, canUndo)) === null;
   });
 }

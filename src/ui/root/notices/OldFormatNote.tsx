@@ -3,16 +3,20 @@ import { useState } from 'react';
 import type { Provenance } from '#app/share/provenance.ts';
 import { shareStrings } from '#app/share/strings/strings.ts';
 import { joinSentences } from '#base/prose.ts';
-import { useStrings } from '#ui/shared/use-lab.ts';
+import { useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import styles from './Notices.module.css';
 import { Note } from './Note.tsx';
 
 export function OldFormatNote({ provenance }: { readonly provenance: Provenance }) {
   const strings = useStrings(shareStrings).oldFormat;
-  const { omittedFixes: fixes, correctedFormat } = provenance;
+  const { omittedFixes, correctedFormat } = provenance;
+  // A run that goes on with the current code has the later rules.
+  const off = useLabState(({ branch }) => branch.scenario.off);
+  const fixes = omittedFixes && { ...omittedFixes, rules: omittedFixes.rules.filter((id) => off.includes(id)) };
   const [dismissed, setDismissed] = useState<object | null>(null);
-  const subject = fixes ?? provenance;
-  if (dismissed === subject) return null;
+  const subject = omittedFixes ?? provenance;
+  if (dismissed === subject || (fixes && fixes.rules.length + fixes.settings.length + fixes.corrections === 0))
+    return null;
   const corrected = correctedFormat === undefined ? [] : [strings.corrected(correctedFormat)];
   return (
     <Note dismiss={() => setDismissed(subject)}>
