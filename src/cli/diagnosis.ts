@@ -7,7 +7,6 @@ import {
 } from '#app/play/diagnosis/overridden-settings.ts';
 import { findUnworkableSettings } from '#app/play/diagnosis/unworkable-settings.ts';
 import { planWarningStrings } from '#app/play/plan-warnings/strings/en.ts';
-import { encodeLink } from '#app/share/codec.ts';
 import type { FormerCode } from '#app/share/current-code.ts';
 import { comparingWithFormerCode } from '#app/share/same-events.ts';
 import type { Shared } from '#app/share/shared.ts';
@@ -16,6 +15,7 @@ import { runToEnd } from '#base/run-to-end.ts';
 import { rehearsePlan } from '#checks/rehearse-plan.ts';
 import { planWarningsOf } from '#library/plan-warnings.ts';
 import type { RunRecord } from '#library/record.ts';
+import { linkOf } from '#library/run.ts';
 import { relevantCorrections } from '#model/network-corrections.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Millis } from '#model/protocol.ts';
@@ -94,10 +94,9 @@ export async function warnOfLabBug(
   const rerun = await findPassingRerun((await replayInSlices(plugin, shared, () => undefined)).branch);
   if (rerun === null) return;
   const { bug, corrected: trace } = rerun;
-  const { fragment } = await encodeLink(plugin, { trace, position: trace.length, checksum: null });
   const { summary, evidence, older, mayBeLuck } = strings.labBug;
   const finding = bug === null ? [older, mayBeLuck] : [summary, evidence(bug)];
-  context.warn([...finding, cli.wrong.correctedRun(`#${fragment}`)].join(' '));
+  context.warn([...finding, cli.wrong.correctedRun(await linkOf(plugin, trace))].join(' '));
 }
 
 function hasFailure(record: RunRecord): boolean {

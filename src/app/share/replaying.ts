@@ -59,6 +59,13 @@ function refusedLine(world: World, index: number, [seq, , choice]: Scripted, why
   return { kind, line: index + 1, seq, choice: print(choice), why };
 }
 
+/** Adds the checksum with which a later replay notices that it diverges. A run that does not replay has none. */
+export function withChecksum(plugin: ProtocolPlugin, shared: Omit<Shared, 'checksum'>): Shared {
+  let last: World | undefined;
+  for (const { world } of replaying(plugin, { ...shared, checksum: null })) last = world;
+  return { ...shared, checksum: last!.seq === shared.trace.length ? signature(last!) : null };
+}
+
 /** Replays in one go, and also returns the moments. */
 export function replayWithMoments(
   plugin: ProtocolPlugin,

@@ -1,4 +1,5 @@
 /** Links that open a measured run, or one moment of it, in the page. */
+import { encodeLink } from '#app/share/codec.ts';
 import { encodeLoadTest } from '#app/tool-pages/load/load-link.ts';
 import { seeking } from '#checks/measure/checkpoints.ts';
 import type { Context } from '#cli/command.ts';
@@ -6,7 +7,6 @@ import { measureEnglish as strings } from '#cli/strings/en-measure.ts';
 import { readText } from '#library/input.ts';
 import type { StoreResult } from '#library/measure-types.ts';
 import type { MeasuredRun, MeasuredSetup } from '#library/measure.ts';
-import { linkOf } from '#library/run.ts';
 import { storeResult } from '#library/store.ts';
 import { CHECKPOINT_MS } from '#model/load.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
@@ -34,7 +34,13 @@ export async function linkedResult(plugin: ProtocolPlugin, run: MeasuredRun): Pr
 }
 
 async function linkToEvent(plugin: ProtocolPlugin, { scenario, until }: MeasuredSetup, at: Millis, event: number) {
-  return `${await linkOf(plugin, traceUntil(scenario, [], event))}&from=${at - (at % CHECKPOINT_MS)}&for=${until}`;
+  // A checksum would take another run up to that event.
+  const { fragment } = await encodeLink(plugin, {
+    trace: traceUntil(scenario, [], event),
+    position: event,
+    checksum: null,
+  });
+  return `#${fragment}&from=${at - (at % CHECKPOINT_MS)}&for=${until}`;
 }
 
 /** A link names its position by event, so this runs the store up to and including that millisecond. */
