@@ -11,7 +11,7 @@ interface ListedCorrection {
   readonly subjects: string[];
 }
 
-const ABOUT = `A [correction](../compatibility.md#corrections) fixes a bug in the lab’s own code. A run that was saved in an earlier format
+const ABOUT = `A [correction](../compatibility.md#corrections) fixes a bug in the lab’s own code. A run that was recorded in an earlier format
 replays without it.`;
 
 /** Settings that exist only so that older runs replay. This page lists them instead of the subjects' pages. */

@@ -6,10 +6,19 @@ import { correctionsAfter, missingRules, NEWEST_FORMAT, originalFormat } from '.
 import type { OmittedFixes } from './provenance.ts';
 import type { ScenarioParts } from './scenario.ts';
 
-/** For a link or a recording, whatever format it was last written in. Returns null if it has all current defaults. */
-export function fixesOmittedByRun(plugin: ProtocolPlugin, scenario: Scenario): OmittedFixes | null {
+interface Written {
+  readonly format: number;
+  readonly parts: ScenarioParts;
+}
+
+/** For a link or a recording, which may be older than the `format` it was written in. Returns null if it lacks nothing. */
+export function fixesOmittedByRun(
+  plugin: ProtocolPlugin,
+  { format }: Written,
+  scenario: Scenario,
+): OmittedFixes | null {
   const rules = missingRules(plugin, scenario);
-  const settings = formerDefaults(plugin, scenario, originalFormat(plugin, scenario));
+  const settings = formerDefaults(plugin, scenario, Math.min(format, originalFormat(plugin, scenario)));
   const isBuiltIn = plugin.scenarios.some(
     ({ scenario: { plan, config } }) =>
       settings.every(({ key, value }) => config[key] === value) &&
@@ -22,7 +31,7 @@ export function fixesOmittedByRun(plugin: ProtocolPlugin, scenario: Scenario): O
 /** Returns null if a scenario file's format changes nothing. What the file names itself is its author's choice. */
 export function fixesOmittedByFile(
   plugin: ProtocolPlugin,
-  { format, parts }: { readonly format: number; readonly parts: ScenarioParts },
+  { format, parts }: Written,
   scenario: Scenario,
 ): OmittedFixes | null {
   const rules = scenario.off.filter((id) => parts.off?.includes(id) !== true);
