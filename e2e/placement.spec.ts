@@ -260,8 +260,9 @@ test('there is no answer while a field is refused, and its text survives a drawe
 
 test('own keys survive other keys and a reload, but stay out of the address', async ({ lab, page }) => {
   await lab.open('#placement');
-  const choose = async (label: string) => view(page).getByLabel('Keys', { exact: true }).selectOption({ label });
-  const box = view(page).getByLabel('Keys, one per line');
+  const choose = async (label: string) =>
+    view(page).getByRole('combobox', { name: 'Keys', exact: true }).selectOption({ label });
+  const box = view(page).getByRole('textbox', { name: 'Keys, one per line' });
   await choose('Your own keys');
   await box.fill('alice\nbob');
   await choose('1,000 random keys');

@@ -107,3 +107,10 @@ test('on plain HTTP, partitions and copying work, and links have the public addr
   expect(await readClipboard(page)).toMatch(/^https:\/\/public\.test\/#s=/);
   await context.unrouteAll({ behavior: 'ignoreErrors' });
 });
+
+test('the Share dialog says that a link to your own protocol holds its source', async ({ lab, page }) => {
+  await lab.open('#/examples/broadcast');
+  await expect(lab.root).toHaveAttribute('data-protocol', /^own-/);
+  await lab.openShare();
+  await expect(page.getByRole('dialog')).toContainText('your protocol’s whole source code, with its comments');
+});

@@ -72,8 +72,8 @@ export function followPlacement(language: Language): () => void {
     if (location.hash === written || query === undefined) return;
     written = location.hash;
     const parameters = new URLSearchParams(query);
-    const state = history.state as EntryState | null;
     if (openExample(parameters)) return;
+    const state = history.state as EntryState | null;
     const linked = (await decodePlan(query)) ?? findUnknownExample(query);
     if (linked === null) return;
     if ('kind' in linked) placement.setState({ problem: explain(linked, language) });
