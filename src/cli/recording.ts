@@ -3,6 +3,7 @@ import { replayToBranch } from '#app/narration/rounds/tell-run.ts';
 import { carryOver, type CarriedOver } from '#app/play/compare/carry-over.ts';
 import type { Setup } from '#app/play/compare/counterpart.ts';
 import { withCurrentCodeAndMeanings } from '#app/share/current-code.ts';
+import { NEWEST_FORMAT } from '#app/share/format.ts';
 import { fixesOmittedByRun } from '#app/share/omitted-fixes.ts';
 import { replaying } from '#app/share/replaying.ts';
 import { refusal } from '#kernel/permits.ts';
@@ -90,6 +91,6 @@ function placeByTime(recording: Recording): CarriedOver {
 /** Says that the result is not the recorded run, and which of the recording's earlier defaults it keeps. */
 export function warnOfNewRun(context: Context, recording: Recording, { plugin, scenario }: Setup): void {
   context.warn(cli.recording.newRun(recording.isIntact, recording.shared.trace.script.length > 0));
-  const omittedFixes = fixesOmittedByRun(plugin, scenario);
+  const omittedFixes = fixesOmittedByRun(plugin, { format: NEWEST_FORMAT }, scenario);
   if (omittedFixes !== null) warnOfOldFormat(context, { ...recording, omittedFixes });
 }

@@ -14,7 +14,7 @@ interface Written {
 /** For a link or a recording, which may be older than the `format` it was written in. Returns null if it lacks nothing. */
 export function fixesOmittedByRun(
   plugin: ProtocolPlugin,
-  { format }: Written,
+  { format }: Pick<Written, 'format'>,
   scenario: Scenario,
 ): OmittedFixes | null {
   const rules = missingRules(plugin, scenario);
