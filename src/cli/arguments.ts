@@ -5,6 +5,7 @@ import { nearestValue, splitAssignment, unquote } from '#model/setting-value.ts'
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Millis, Setting } from '#model/protocol.ts';
 import { parseMillis } from '#model/text.ts';
+import { inProductUnits } from '#model/typed-settings.ts';
 import { BadInput, type Context } from './command.ts';
 import { cli } from './strings/strings.ts';
 
@@ -60,7 +61,7 @@ export function settingsIn(
   set: readonly string[] = [],
 ): { readonly [key: string]: string } {
   const known = settings.flatMap(({ key, also = [] }) => [key, ...also]);
-  return Object.fromEntries(
+  const given = Object.fromEntries(
     set.map((text) => {
       const [name, typed] = splitAssignment(text.replace(STATEMENT, '')) ?? [unquote(text)];
       const key = matchSettingName(name, known);
@@ -71,16 +72,15 @@ export function settingsIn(
       return [key, setting?.kind === 'choice' ? matchName(value, setting.options) : value] as const;
     }),
   );
+  return inProductUnits(settings, given) as typeof given;
 }
 
-/** Warns about the values of --set flags that the real product would read differently. */
+/** Warns about the values of --set flags that the lab does not model. */
 export function warnOfSettings(context: Context, settings: readonly Setting[], set: readonly string[] = []): void {
   for (const [name, value] of Object.entries(settingsIn(settings, set))) {
     const setting = settings.find(({ key, also }) => key === name || also?.includes(name));
     if (setting === undefined) continue;
     const [text, nearest] = [unquote(value), nearestValue(setting, value)];
     if (nearest !== undefined) context.warn(cli.wrong.nearestValue(name, text, String(nearest)));
-    if (setting.kind === 'number' && setting.real !== undefined && Number(text) > 0)
-      context.warn(cli.wrong.otherUnit(name, text, setting.unit, setting.real));
   }
 }

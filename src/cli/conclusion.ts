@@ -1,13 +1,14 @@
-/** What narration adds to a run's report: the conclusion's headline, and a warning if the run ends before its answer. */
+/** What narration adds to a run's report: the conclusion's headline, and an end that waits for the last round. */
 import { describeCutShort, findFurtherRound, replayToBranch, tellBranch } from '#app/narration/rounds/tell-run.ts';
-import type { Branch } from '#app/run/branch.ts';
-import { describeEarlyEnd, mayEndEarly, type EndedRun } from '#library/early-end.ts';
-import { strings } from '#library/input.ts';
+import { computeUntil } from '#app/play/compare/differences.ts';
+import { firstBranch } from '#app/run/branch.ts';
+import { findOpenEnd, type OpenEnd } from '#library/early-end.ts';
 import type { RoundsResult } from '#library/types.ts';
+import { longestChosenTime } from '#model/changed-settings.ts';
 import { hasWorkload } from '#model/clients.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Millis } from '#model/protocol.ts';
-import type { Trace } from '#model/trace.ts';
+import type { Scenario, Scripted, Trace } from '#model/trace.ts';
 import type { World } from '#model/world.ts';
 import { cli, LANGUAGE } from './strings/strings.ts';
 
@@ -40,11 +41,26 @@ export function hasEndlessRounds(world: World): boolean {
   return Object.keys(world.nodes).some((node) => hasWorkload(world, node));
 }
 
-/** Returns the warning, or null if a longer run would add nothing. `replay` is called only if the rounds are needed. */
-export async function findEarlyEnd(run: EndedRun, replay: () => Branch): Promise<string | null> {
-  if (!mayEndEarly(run)) return null;
-  const warning = describeEarlyEnd(run, '--until');
-  if (warning !== null || run.world.seq > MOST_NARRATED_EVENTS || hasEndlessRounds(run.world)) return warning;
-  const round = await findFurtherRound(replay(), LANGUAGE);
-  return round && strings.earlyEnd.warning(run.until, strings.earlyEnd.round(round), '--until');
+/** A run that still has rounds after this many more may never settle. */
+const MOST_FURTHER_ROUNDS = 12;
+
+/** Like `findOpenEnd`. A raised time can also delay rounds, such as the expiry of a lease, so the end waits for those. */
+export async function findNarratedEnd(
+  plugin: ProtocolPlugin,
+  scenario: Scenario,
+  usual: Millis,
+  script: readonly Scripted[],
+): Promise<OpenEnd> {
+  const end = findOpenEnd(plugin, scenario, usual, '--until', script);
+  if (end.warning !== null || script.length > 0 || longestChosenTime(plugin, scenario) === 0) return end;
+  const branch = firstBranch(plugin, scenario);
+  for (let [until, count] = [end.until, 0]; count <= MOST_FURTHER_ROUNDS; count++) {
+    await computeUntil(branch, until);
+    const { world } = branch.moments.at(-1)!;
+    if (world.seq > MOST_NARRATED_EVENTS || hasEndlessRounds(world)) break;
+    const round = await findFurtherRound(branch, LANGUAGE);
+    if (round === null || round.at <= until) return { until, warning: null };
+    until = round.at;
+  }
+  return end;
 }

@@ -17,8 +17,10 @@ import { planWarningsOf } from '#library/plan-warnings.ts';
 import type { RunRecord } from '#library/record.ts';
 import { linkOf } from '#library/run.ts';
 import { relevantCorrections } from '#model/network-corrections.ts';
+import { withoutRouting } from '#model/plan-roles.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Millis } from '#model/protocol.ts';
+import { printPlan } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';
 import type { Context } from './command.ts';
 import { cli, LANGUAGE } from './strings/strings.ts';
@@ -54,6 +56,21 @@ export function warnOfTimeouts(
 
 export function warnOfPlan(context: Context, plugin: ProtocolPlugin, scenario: Scenario): void {
   for (const warning of planWarningsOf(plugin, scenario)) context.warn(warning);
+}
+
+const QUOTED_LINES = 6;
+
+export function warnOfDroppedLines(
+  context: Context,
+  own: readonly string[],
+  typed: readonly string[],
+  { plan }: Scenario,
+): void {
+  const printed = printPlan(plan.map(([at, choice]) => [at, withoutRouting(choice)]));
+  const kept = new Set(['', ...typed.map((line) => line.trim()), ...printed.split('\n')]);
+  const dropped = own.filter((line) => !kept.has(line));
+  if (dropped.length > 0)
+    context.warn(cli.ignored.planReplaced(dropped.length, dropped.length > QUOTED_LINES ? null : dropped));
 }
 
 /** For commands whose report does not list the plan lines that had no effect. */

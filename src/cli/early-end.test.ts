@@ -13,26 +13,43 @@ const SMALL_STORE = 'store --set shards=1 --rate 50';
 
 describe('run', () => {
   test.each([
-    [REAL_TICK, /before n2 becomes the leader at (\d+) ms/],
-    ['run raft --plan "9900ms crash leader"', /before n4 becomes the leader at (\d+) ms/],
-    ['run primary-backup --set preset=mongodb-majority --plan "3s crash n1"', /becomes the leader at (\d+) ms/],
-    [
-      `run consul-lock --servers 4 --clients 2 --set ttl=10s --set lockDelay=15s --set giveUpAfter=60s --plan "${CRASHED_HOLDER}"`,
-      /before c2’s request “lock x” succeeds at (3\d{4}) ms/,
-    ],
-    ['run redis-lock --set ttl=30s --plan "1s request c1 lock x; 3s crash c1"', /the round “.+” is over at (\d+) ms/],
-  ])('%s says what comes after its end', async (line, warning) => {
-    const { out } = await lab(line);
-    expect(out).toMatch(/^warning +The run ends at 10000 ms, .* Raise --until/m);
-    const at = Number(warning.exec(out)![1]);
-    const [short, longer] = [await json(line), await json(`${line} --until ${at}ms`)];
-    expect(short.earlyEnd).toMatch(warning);
-    expect([longer.now, longer.earlyEnd]).toEqual([at, undefined]);
-    expect([longer.leaders, longer.operations, longer.nodes]).not.toEqual([
-      short.leaders,
-      short.operations,
-      short.nodes,
-    ]);
+    [REAL_TICK, 2],
+    ['run raft --plan "9900ms crash leader"', 2],
+    ['run primary-backup --set preset=mongodb-majority --plan "3s crash n1"', 2],
+  ])('%s goes on until there is a new leader', async (line, leaders) => {
+    const result = await json(line);
+    expect(result.now).toBeGreaterThan(10_000);
+    expect((await lab(line)).out).not.toContain('--until');
+    expect([Object.keys(result.leaders).length, result.earlyEnd]).toEqual([leaders, undefined]);
+  });
+
+  test.each([
+    'redlock --set ttl=30s',
+    'redis-lock --set ttl=30s',
+    'etcd-lock --set ttl=30s',
+    'row-lock --set lease=30s',
+    'consul-lock --servers 4 --set ttl=10s --set lockDelay=15s',
+  ])('in %s, the waiting client gets the lock after the lease', async (setup) => {
+    const { operations } = await json(`run ${setup} --clients 2 --plan "${CRASHED_HOLDER}"`);
+    expect(operations.at(-1)).toMatchObject({ client: 'c2', outcome: 'ok' });
+    expect(operations.at(-1).returned).toBeGreaterThan(30_000);
+  });
+
+  test('a timeout that the user sets does not follow the lease', async () => {
+    const { operations } = await json(
+      `run redlock --set ttl=30s --set giveUpAfter=15s --clients 2 --plan "${CRASHED_HOLDER}"`,
+    );
+    expect(operations.at(-1)).toMatchObject({ outcome: 'fail', returned: 17_000 });
+  });
+
+  test('a lease expires although no request waits for it', async () => {
+    const { now } = await json('run redis-lock --set ttl=30s --plan "1s request c1 lock x; 3s crash c1"');
+    expect(now).toBeGreaterThan(30_000);
+  });
+
+  test('requests that wait behind one another all end', async () => {
+    const { operations } = await json('run raft --servers 3 --plan "4s crash n1 n2 n3; 8s write x = 1; 8s read x"');
+    expect(operations.map(({ returned }: { returned: number }) => returned)).toEqual([13_000, 18_000]);
   });
 
   test.each([
@@ -46,31 +63,26 @@ describe('run', () => {
     expect(out + err).not.toContain('--until');
   });
 
-  test('a request that a fault blocks is not said to succeed later', async () => {
-    const { earlyEnd } = await json('run raft --servers 3 --plan "4s crash n1,n2,n3; 8s write x = 1"');
-    expect(earlyEnd).toMatch(/“put x 1” (fails|ends with an unknown outcome) at 13000 ms/);
-  });
-
-  test('an answer beyond the look-ahead still gets a warning', async () => {
-    const line = `run etcd-lock --clients 2 --set ttl=9min --set giveUpAfter=10min --plan "${CRASHED_HOLDER}"`;
-    expect((await json(line)).earlyEnd).toContain('before c2’s request “lock x” has ended');
-  });
-
-  test('with --json, the warning also goes to stderr, and a replay has none', async () => {
-    const { out, err } = await lab(`${REAL_TICK} --json`);
+  test('an answer beyond the look-ahead gets a warning, which a replay does not repeat', async () => {
+    const { out, err } = await lab(`run etcd-lock --clients 2 --set ttl=4min --plan "${CRASHED_HOLDER}" --json`);
+    expect(JSON.parse(out).earlyEnd).toContain('long before c2’s request');
     expect(err).toContain('Raise --until');
     const replayed = await lab(['replay', JSON.parse(out).link]);
     expect(replayed.out + replayed.err).not.toMatch(/--until|^warning/m);
   });
 });
 
-describe('a typed line exactly at the default end', () => {
-  test('gets five more seconds, but an earlier one does not', async () => {
+describe('a typed line near the default end', () => {
+  test('gets five more seconds', async () => {
     expect(Object.keys((await json('run raft --plan "10s crash leader"')).leaders)).toHaveLength(2);
     expect(Object.keys(run('raft', { plan: '10s crash leader' }).leaders)).toHaveLength(2);
     expect((await json('compare raft zab --plan "10s crash leader"')).until).toBe(15_000);
     expect((await json('compare raft --b-plan "10s crash leader"')).until).toBe(15_000);
-    expect((await json('compare raft zab --plan "9999ms crash leader"')).until).toBe(10_000);
+    expect((await json('compare raft zab --plan "9999ms crash leader"')).until).toBe(14_999);
+    const outcomes = ['9990ms', '10s'].map(
+      (at) => run('ring', { plan: `1s write x = 1; 2s write x = 2; ${at} read x` }).outcome.state,
+    );
+    expect(outcomes).toEqual(['failed-not-guaranteed', 'failed-not-guaranteed']);
   });
 
   test('takes effect in a measured run', async () => {
@@ -82,9 +94,9 @@ describe('a typed line exactly at the default end', () => {
   });
 });
 
-test('compare names the run that ends too early', async () => {
-  const { err } = await lab('compare zab --servers 3 --plan "3s isolate leader" --b-set tickTime=2000');
-  expect(err).toMatch(/^[^\n]* B: The run ends at 10000 ms, before n2 becomes the leader[^\n]*--until[^\n]*$/);
+test('compare lasts until both runs have their answer', async () => {
+  const line = 'compare zab --servers 3 --plan "3s isolate leader" --b-set tickTime=2000';
+  expect((await json(line)).until).toBe((await json(REAL_TICK)).now);
 });
 
 describe('a measured run', () => {
@@ -108,10 +120,15 @@ describe('a measured run', () => {
   });
 });
 
-test('the library warns too, unless an end was given', () => {
+test('the library goes on too, unless an end was given, and warns about measured runs', () => {
   const options = { servers: 3, settings: { tickTime: 2_000 }, plan: '3s isolate leader' };
-  expect(run('zab', options).warnings).toEqual([expect.stringMatching(/becomes the leader.*until/)]);
-  expect(run('zab', { ...options, until: 10_000 }).warnings).toBeUndefined();
+  expect(Object.keys(run('zab', options).leaders)).toHaveLength(2);
+  expect(Object.keys(run('zab', { ...options, until: 10_000 }).leaders)).toHaveLength(1);
+  const { operations } = run('redlock', { clients: 2, settings: { ttl: 30_000 }, plan: CRASHED_HOLDER });
+  expect(operations.at(-1)).toMatchObject({ client: 'c2', outcome: 'ok' });
+  expect(run('recovery', { settings: { archive_timeout: 60 }, until: 1 }).trace.scenario).toMatchObject({
+    config: { archive_timeout: 60_000 },
+  });
   const late = { rate: 50, settings: { shards: 1 }, plan: '19900ms crash leader:s1' };
   expect(measure('balancer', { rate: 50, plan: '19900ms pause s1' }).warnings).toContainEqual(
     expect.stringContaining('duration to 25000 ms'),

@@ -63,7 +63,6 @@ test.each([
   ['run raft --until 0 --set diskLatency=1 --set disklatency=2', /replaces 'diskLatency=1'/],
   ['run raft/figure-8 --until 0 --plan "5s crash n3"', /drops \d+ of its lines.*--save/],
   ['run two-phase/all-or-nothing --plan "165ms crash coordinator"', /to keep them, add "\d+ms request/],
-  ['run raft --until 0 --plan "1s write x=1, y=2"', /is read as one request/],
   [
     'ask raft "leader n2" --servers 3 --until 20ms --plan "1ms crash leader; 1s heal"',
     /there is no leader.*\n.*later --until/,

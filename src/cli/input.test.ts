@@ -62,12 +62,9 @@ describe('plans', () => {
     expect([printPlan(scenario.plan), loadErrors]).toEqual([read, []]);
   });
 
-  test('ignored words in a plan line cause a warning', async () => {
-    const { code, err } = await call('run raft --plan a.txt --until 5ms', '1ms heal # fine\n2ms crash n1 n2\n');
-    expect([code, err]).toEqual([
-      0,
-      expect.stringMatching(/^consensus-lab run: a.txt:2: this line is read as '2ms crash n1'[^\n]*$/),
-    ]);
+  test('extra words in a plan line are refused with the corrected line', async () => {
+    const { code, err } = await call('run raft --plan a.txt --until 5ms', '1ms heal # fine\n2ms loss 5% n1-n2\n');
+    expect([code, err]).toEqual([2, expect.stringMatching(/^consensus-lab run: a.txt:2: .*“2ms lossy n1-n2 5%”$/)]);
   });
 
   test('many comments are skipped without backtracking', () => {

@@ -11,14 +11,13 @@ import { badInputOf } from '#library/input.ts';
 import { describeStart, openTable } from '#library/table-start.ts';
 import { splitInlinePlan } from '#model/plan-lines.ts';
 import type { PluginSource, ProtocolPlugin } from '#model/plugin.ts';
-import { readingWithoutExtraWords } from '#model/text.ts';
 import { attachedSource } from '#protocols/index.ts';
 import { withoutFences } from '#app/share/fence.ts';
 import { findUnreadParts } from '#app/share/link-parts.ts';
 import { findLink, repairLink } from '#app/share/link-repair.ts';
 import { BadInput, firstRunOf, pluginOf, type Context } from './command.ts';
 import { fileProblem, isMissing, textOf } from './file-text.ts';
-import { isInlinePlan, locatePlanLine } from './inline-plan.ts';
+import { isInlinePlan } from './inline-plan.ts';
 import { playScenario, presetAt } from './presets.ts';
 import { isCodeFile } from './own-file.ts';
 import { cli, LANGUAGE } from './strings/strings.ts';
@@ -146,11 +145,5 @@ function readPlanFile(context: Context, path: string): readonly string[] {
 
 /** Returns the lines of a plan, which may be empty. `value` is the name of a file, or else the plan itself. */
 export function planIn(context: Context, value: string): readonly string[] {
-  const lines =
-    isInlinePlan(value) && isMissing(context, value) ? splitInlinePlan(value) : readPlanFile(context, value);
-  for (const [index, line] of lines.entries()) {
-    const reading = readingWithoutExtraWords(line);
-    if (reading !== null) context.warn(`${locatePlanLine(value, index + 1)}: ${cli.wrong.extraWords(reading)}`);
-  }
-  return lines;
+  return isInlinePlan(value) && isMissing(context, value) ? splitInlinePlan(value) : readPlanFile(context, value);
 }

@@ -4,13 +4,12 @@
  * @module-tag slow
  */
 import { expect, test } from 'vitest';
-import { measure, run } from '#library/index.ts';
+import { run } from '#library/index.ts';
 import { plugins } from '#protocols/index.ts';
 import { commandLine } from '#testing/command-line.ts';
 import { decodeLink } from '#app/share/codec.ts';
 import { NEWEST_FORMAT } from '#app/share/format.ts';
 import { replay } from '#kernel/replay.ts';
-import { print } from '#model/text.ts';
 
 async function runPlan(setup: string, plan: string) {
   const { out, err } = await commandLine(`run ${setup} --until 3s --json --plan "${plan}"`, { plugins });
@@ -64,25 +63,12 @@ test.each([
 /** n1 is the leader. */
 const LED = '0s fire n1 election';
 
-test.each([
-  ['1s crash follower,follower', 'crash n2; crash n3'],
-  ['1s kill replica, backup', 'crash n2; crash n3'],
-  ['1s pause follower,n2', 'pause n2; pause n3'],
-  ['900ms crash n2,n3; 1s restart crashed,crashed', 'restart n2; restart n3'],
-  ['1s clock follower,follower rate 2', 'clock n2 rate 2; clock n3 rate 2'],
-  ['1s isolate follower,follower', 'partition n2 | n3 | n1,n4,n5,c1'],
-  ['1s partition leader,follower | follower,follower,follower', 'partition n1,n2 | n3,n4,n5'],
-  ['1s isolate follower; 1s isolate follower', 'partition n2 | n3 | n1,n4,n5,c1'],
-  ['1s cut follower-follower', 'cut n2-n3'],
-  ['1s cut leader-follower,leader-follower', 'cut n1-n2,n1-n3'],
-])('the advice for “%s” runs as “%s”', async (plan, actions) => {
-  const moments = (await followAdvice('raft', `${LED}; ${plan}`)).filter(({ world }) => world.now === 1000);
-  expect(moments.map(({ choice }) => print(choice!)).join('; ')).toContain(actions);
-});
-
-test('a repeated role still acts on one server', async () => {
-  const { moments } = await runPlan('raft', '1s crash follower,follower');
-  expect(moments.filter(({ choice }) => choice?.type === 'crash')).toHaveLength(1);
+test('a write on an isolated leader does not commit', async () => {
+  const plan = '1s isolate leader; 1050ms write x = 1 on n5';
+  const { out, err } = await commandLine(`run raft --json --plan "${plan}"`, { plugins });
+  for (const { operations } of [JSON.parse(out), run('raft', { plan })])
+    expect(operations).toMatchObject([{ client: 'c2', outcome: expect.not.stringMatching(/^ok$/) }]);
+  expect(err).toBe('');
 });
 
 test.each([
@@ -90,6 +76,7 @@ test.each([
   '1s request c1 put x 1; 1s request c1 get x',
   '1s crash leader,follower',
   '1s crash follower,n5',
+  '1s crash follower,follower',
   '1s isolate leader',
   '1s isolate follower; 1500ms heal; 2s isolate follower',
   '1s cut leader-n1,leader-n2,leader-follower',
@@ -97,12 +84,9 @@ test.each([
   expect((await runPlan('raft', `${LED}; ${plan}`)).err).toBe('');
 });
 
-test('no line is suggested once the clients or the servers have run out', async () => {
-  const { err } = await runPlan('raft', `${'1s read x; '.repeat(20)}2s crash leader,leader`);
-  expect(err.split('\n').slice(4)).toEqual([
-    expect.stringContaining('There is no unused client'),
-    expect.stringContaining('Name the servers instead.'),
-  ]);
+test('no line is suggested once the clients have run out', async () => {
+  const { err } = await runPlan('raft', '1s read x; '.repeat(20));
+  expect(err.split('\n').slice(4)).toEqual([expect.stringContaining('There is no unused client')]);
 });
 
 test.each([`compare paxos --b-off back-off --until 1s --plan "${SPLIT}"`, 'run split.json --until 1s'])(
@@ -117,6 +101,4 @@ test.each([`compare paxos --b-off back-off --until 1s --plan "${SPLIT}"`, 'run s
 
 test('the library returns the warnings', () => {
   expect(run('paxos', { plan: SPLIT }).warnings).toEqual([expect.stringContaining('c2>n5 propose B')]);
-  const { warnings } = measure('store', { plan: '500ms crash follower:s1,follower:s1', duration: 1000 });
-  expect(warnings[0]).toContain('write “500ms crash follower:s1” and “500ms crash follower:s1”');
 });

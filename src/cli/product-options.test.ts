@@ -14,8 +14,10 @@ test.each([
   ['recovery', "wal_segment_size = '1GB'", 1_024],
   ['recovery', 'recovery_min_apply_delay=5min', 300_000],
   ['recovery', "recovery_min_apply_delay = '1h'\t# delayed", 3_600_000],
-  ['recovery', 'archive_timeout=15min', 900_000],
+  ['recovery', 'archive_timeout=15min', '900000ms'],
   ['recovery', 'archive_timeout=0', 0],
+  ['recovery', 'archive_timeout=60', '60000ms'],
+  ['recovery', 'archive_timeout=60ms', '60ms'],
   ['postgres-sync', 'synchronous_commit = local  # wait', 'local'],
   ['postgres-sync', "ALTER SYSTEM SET synchronous_commit TO 'off';", 'off'],
   ['mysql-semisync', 'slave_net_timeout=86400', 86_400],
@@ -62,8 +64,7 @@ describe('a value that the lab reads differently keeps its meaning, with a warni
     '100ms request n1 basebackup; 1s request c1 put a 1; 3s crash n1; 3s crash n2; 4s request n4 restore';
 
   test.each([
-    ['archive_timeout=60', 0, 'archive_timeout=60 is read as 60ms, but PostgreSQL reads it as 60s'],
-    ["ARCHIVE_TIMEOUT = '60' # seconds", 0, 'archive_timeout=60 is read as 60ms, but PostgreSQL reads it as 60s'],
+    ["ARCHIVE_TIMEOUT = '60' # seconds", 1, /^$/],
     ['archive_timeout=60ms', 0, /^$/],
     ['archive_timeout=60s', 1, /^$/],
     ['archive_mode=always', 1, 'archive_mode=always is not modelled, and is read as archive_mode=true'],

@@ -90,19 +90,6 @@ describe('a timeout that ends an operation', () => {
       '2 s',
     ],
     [
-      'row-lock --clients 2 --set lease=15s --set renewDeadline=10s --set renewEvery=2s --set poll=2s --until 30s --plan "1s request c1 lock x; 2s request c2 lock x; 4s crash c1"',
-      'giveUpAfter',
-      '15 s',
-    ],
-    [`chubby --set sessionLease=12s --until 40s ${HOLDER_CRASHES}`, 'giveUpAfter', '15 s'],
-    [`consul-lock --servers 1 --set ttl=15s --set lockDelay=15s --until 55s ${HOLDER_CRASHES}`, 'giveUpAfter', '15 s'],
-    [
-      'etcd-lock --clients 2 --set ttl=60s --until 70s --plan "1s request c1 lock x; 1500ms request c2 lock x; 2s crash c1"',
-      'giveUpAfter',
-      '15 s',
-    ],
-    ['redis-lock --set ttl=30s --set work=20s --until 30s --plan "1s request c1 cycle x"', 'giveUpAfter', '15 s'],
-    [
       'store --set shards=1 --set serviceTime=6s --set serviceDistribution=constant --set routerTimeout=20s --set check=off --until 30s --plan "2s request c1 post /a"',
       'clientTimeout',
       '5 s',
@@ -116,6 +103,17 @@ describe('a timeout that ends an operation', () => {
     const raised = await run(`${line} --set ${key}=60s`);
     expect([raised.last.outcome, raised.err]).toEqual(['ok', '']);
     expect(raised.told.join()).not.toContain('timed out:');
+  });
+
+  test.each([
+    'row-lock --clients 2 --set lease=15s --set renewDeadline=10s --set renewEvery=2s --set poll=2s --until 30s --plan "1s request c1 lock x; 2s request c2 lock x; 4s crash c1"',
+    `chubby --set sessionLease=12s --until 40s ${HOLDER_CRASHES}`,
+    `consul-lock --servers 1 --set ttl=15s --set lockDelay=15s --until 55s ${HOLDER_CRASHES}`,
+    'etcd-lock --clients 2 --set ttl=60s --until 70s --plan "1s request c1 lock x; 1500ms request c2 lock x; 2s crash c1"',
+    'redis-lock --set ttl=30s --set work=20s --until 30s --plan "1s request c1 cycle x"',
+  ])('%s succeeds, because the client’s timeout follows the lease', async (line) => {
+    const { last, err } = await run(line);
+    expect([last.outcome, err]).toEqual(['ok', '']);
   });
 
   const NO_MAJORITY = 'raft --servers 3 --plan "1s crash n1,n2; 2s write x = 1"';
@@ -191,7 +189,7 @@ describe('a timeout that ends an operation', () => {
   });
 
   test.each([
-    [true, `chubby --set sessionLease=12s --until 40s ${HOLDER_CRASHES}`],
+    [true, `chubby --set sessionLease=12s --set giveUpAfter=15s --until 40s ${HOLDER_CRASHES}`],
     [
       true,
       'ring --servers 3 --set retryAfter=2s --plan "1s pause n2,n3; 1100ms request c1>n1 put x 1; 2600ms resume n2,n3"',
@@ -202,7 +200,7 @@ describe('a timeout that ends an operation', () => {
       `row-lock --set expiry=never --set poll=1s --until 20s ${holderFails(fault)}`,
     ]),
     [false, `row-lock --set expiry=connection --set poll=1s --until 20s ${holderFails('pause c1')}`],
-    [true, `row-lock --set lease=30s --until 20s ${HOLDER_CRASHES}`],
+    [true, `row-lock --set lease=30s --set giveUpAfter=15s --until 20s ${HOLDER_CRASHES}`],
     [true, `row-lock --set expiry=never --set poll=1s --until 20s ${holderFails('pause c1; 6s resume c1')}`],
     [false, 'raft --servers 3 --set electionTimeout=1s --plan "3s partition n1,n2,n3 | c1; 4s write x = 1"'],
   ])('it is %s that the warning advises a longer wait in %s', async (isAdvised, line) => {

@@ -10,6 +10,7 @@ import { openSubject } from '#hosts/explore/subject.ts';
 import { isOwnPlugin } from '#model/own-tests.ts';
 import { pluginForSearch, type ProtocolPlugin } from '#model/plugin.ts';
 import { DEFAULT_VARIANT, startingBounds, type Bounds, type Setup } from '#model/search-config.ts';
+import { inProductUnits } from '#model/typed-settings.ts';
 import { BadInput } from './bad-input.ts';
 import { throwFirstLoadError, knownRules, LANGUAGE, readText, strings } from './input.ts';
 import { propertiesOf, stepsOf, violationOf, withFormat } from './result.ts';
@@ -123,7 +124,10 @@ export function setupOf(plugin: ProtocolPlugin, options: ExploreOptions, startsW
     if (!timersKnown.includes(name)) throw new BadInput(strings.unknownTimer(name, timersKnown));
   const usual = plugin.search.usual(off, variant);
   const setup = plugin.search.setup(servers ?? usual.servers, clients ?? usual.clients, off, variant);
-  const config = { ...setup.scenario.config, ...pluginSettings(loadErrors, plugin, settings) };
+  const config = {
+    ...setup.scenario.config,
+    ...pluginSettings(loadErrors, plugin, inProductUnits(plugin.protocol.settings, settings)),
+  };
   throwFirstLoadError(loadErrors);
   const fixed = plugin.search.fixed?.find((key) => config[key] !== setup.scenario.config[key]);
   if (fixed !== undefined) throw new BadInput(strings.fixedSetting(fixed, String(setup.scenario.config[fixed])));

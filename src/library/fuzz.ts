@@ -11,6 +11,7 @@ import { FuzzPool, shrinkInWorker, type FuzzProgress, type FuzzRange } from '#ho
 import type { WorkerLike } from '#hosts/nodes/worker-link.ts';
 import { scriptScheduler, clockScheduler } from '#kernel/schedule.ts';
 import { splitPlan } from '#model/plan-lines.ts';
+import { inProductUnits } from '#model/typed-settings.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { exemptionOf } from '#model/property.ts';
 import { traceUntil, type Trace } from '#model/trace.ts';
@@ -32,6 +33,7 @@ export async function fuzzProtocol(
   const spawn = () => fuzzerInPlace(async () => plugin);
   const { shape, loadErrors } = readShape(plugin, await plugin.randomTests(), {
     ...parts,
+    settings: inProductUnits(plugin.protocol.settings, parts.settings),
     plan: plan === undefined ? undefined : splitPlan(plan),
   });
   throwFirstLoadError(loadErrors);

@@ -136,7 +136,6 @@ export type Doubt =
   | [kind: 'idle', line: string, why: Refusal, isInEveryRun: boolean]
   | [kind: 'unreached', lines: readonly string[], until: Millis]
   | [kind: 'outOfReach', line: string, client: string, server: string]
-  | [kind: 'readAs', line: string, reading: string]
   | [kind: 'notSplit', line: string, invalidPart: string]
   | [kind: 'unknownName', condition: string, why: string]
   | [kind: 'trueAtStart', goal: string];

@@ -1,6 +1,6 @@
 /** Plan lines as a Chinese input method types them. */
 import { expect, test } from 'vitest';
-import { parsePlan, printPlan, readingWithoutExtraWords } from './text.ts';
+import { parsePlan, printPlan } from './text.ts';
 
 test.each([
   ['２s　partition n1，n2｜n3、n4', '2000ms partition n1,n2 | n3,n4'],
@@ -11,13 +11,9 @@ test.each([
   ['1s request c1＞n2 put x １２，三', '1000ms request c1>n2 put x １２，三'],
   ['1s request c1 put 键 ；', '1000ms request c1 put 键 ；'],
 ])('"%s" is read as "%s"', (typed, plan) => {
-  expect([printPlan(parsePlan(typed)), readingWithoutExtraWords(typed)]).toEqual([plan, null]);
+  expect(printPlan(parsePlan(typed))).toBe(plan);
 });
 
-test('a line that is valid as typed is not converted, and its extra words are reported', () => {
-  expect(readingWithoutExtraWords('1s reorder ｏｆｆ')).toBe('1000ms reorder on');
-});
-
-test('a line that is still wrong after the conversion is refused', () => {
-  expect(() => parsePlan('1s crash n1；n2')).toThrow("line 1: 'n1;n2' is not a node");
+test('a full-width “off” is not taken for “on”', () => {
+  expect(() => parsePlan('1s reorder ｏｆｆ')).toThrow('reorder off');
 });

@@ -111,6 +111,12 @@ export function refusalOf(state: Omit<RunState, 'rest'>, choice: Choice): Refusa
   return refusal(state.branch.scenario, momentOf(state).world, choice, state.plugin.protocol);
 }
 
+/** Like `refusalOf`, for the choices of one line. A request cannot be checked before its client has been added. */
+export function refusalOfAll(state: Omit<RunState, 'rest'>, choices: readonly Choice[]): Refusal | null {
+  const checked = choices[0]!.type === 'client' ? choices.slice(0, 1) : choices;
+  return checked.map((one) => refusalOf(state, one)).find((why) => why !== null) ?? null;
+}
+
 /** The moment on screen. */
 export function momentOf({ branch, cursor }: Pick<RunState, 'branch' | 'cursor'>): Moment {
   return branch.moments[cursor]!;

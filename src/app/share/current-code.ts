@@ -37,13 +37,19 @@ export function withCurrentCode(plugin: ProtocolPlugin, scenario: Scenario): Sce
 /**
  * Turns a recording's scenario, as a link or file has just given it, into that of a new run. It gets the current code, and
  * its plan is read again with the current meanings, which may fail. Its settings and disks stay. Like a scenario file, it
- * stays as it is if it names a message by number or a correction.
+ * keeps its code, and the old `isolate` and `reconnect`, if it names a message by number or a correction.
  */
 export function withCurrentCodeAndMeanings(plugin: ProtocolPlugin, recorded: Scenario): Assembled {
-  if (namesMessage(recorded) || namesCorrection(plugin, recorded)) return { scenario: recorded, loadErrors: [] };
-  const scenario = withCurrentCode(plugin, recorded);
-  const lines = recorded.plan.map((line) => typedLines.get(line[1]) ?? printPlan([line]));
+  const keepsCode = namesMessage(recorded) || namesCorrection(plugin, recorded);
+  const scenario = keepsCode ? recorded : withCurrentCode(plugin, recorded);
+  const lines = recorded.plan.map((line) => {
+    const isKept = keepsCode && (line[1].type === 'partition' || line[1].type === 'mend');
+    return (isKept ? undefined : typedLines.get(line[1])) ?? printPlan([line]);
+  });
   const loadErrors: LoadError[] = [];
   const plan = checkedPlan(loadErrors, plugin, scenario, lines);
-  return { scenario: withStoppedServers(plugin, { ...scenario, plan }), loadErrors };
+  return {
+    scenario: keepsCode ? { ...scenario, plan } : withStoppedServers(plugin, { ...scenario, plan }),
+    loadErrors,
+  };
 }

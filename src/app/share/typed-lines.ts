@@ -15,10 +15,10 @@ export function rememberTypedLine(planned: Planned, line: string): void {
   if (listsRole || line !== printPlan([planned])) typedLines.set(choice, withoutComment(line).trim());
 }
 
-/** Prints a line that will be read again, without naming a client that it only implied. */
+/** Prints a line that will be read again, in its author's words. A command may contain a #, so it is printed in full. */
 export function printAsTyped(line: Planned): string {
-  const typed = typedLines.get(line[1]) ?? '';
-  return impliesClient(typed) ? typed : printPlan([line]);
+  const typed = typedLines.get(line[1]);
+  return typed !== undefined && (impliesClient(typed) || line[1].type !== 'request') ? typed : printPlan([line]);
 }
 
 /** For a plan that was printed and read again. */

@@ -96,6 +96,7 @@ const en = {
       `There is no example named “${name}”. The examples are ${known.join(', ')}.`,
     unknownStep: (name: string, count: number) => `The track has no step “${name}”. Its steps are 1 to ${count}.`,
     link: 'There was a problem opening this link',
+    plan: 'This scenario’s plan cannot run',
     file: 'There was a problem opening this file',
     /** A single line without a full stop. */
     tooLarge: (megabytes: number) => `the file is larger than ${megabytes} MB; open a smaller part`,

@@ -9,7 +9,7 @@ import { completeSettings } from '#kernel/initial-world.ts';
 import { isOwnPlugin } from '#model/own-tests.ts';
 import type { NodeId, Plain } from '#model/protocol.ts';
 import { resultText } from '#model/result.ts';
-import { parse, print } from '#model/text.ts';
+import { parseStart, print } from '#model/text.ts';
 import { linkId, type NodeRecord } from '#model/world.ts';
 import { goalTest, textOf } from './goals.ts';
 import { actionKind, actionsBetween, type CheckedRun } from './checked-run.ts';
@@ -43,7 +43,8 @@ export const MEANINGS: { readonly [kind in ConditionKind]: Meaning } = {
   mend: event,
   time: event,
   event,
-  does: (condition, run, from) => event({ ...condition, text: `does ${print(parse(condition.choice!))}` }, run, from),
+  does: (condition, run, from) =>
+    event({ ...condition, text: `does ${print(parseStart(condition.choice!))}` }, run, from),
   up: status,
   down: status,
   cut:

@@ -10,10 +10,8 @@ import { clockScheduler, clockSchedulerUntil } from '#kernel/schedule.ts';
 import { nodesOf } from '#model/choice-nodes.ts';
 import { LEADER } from '#model/choice.ts';
 import type { Doubt, OwnPlugin, ScenarioTest, TestFailure, TestResult } from '#model/own-tests.ts';
-import { joinsRequests } from '#model/plan-words.ts';
 import { TextError } from '#model/sentence.ts';
 import type { TestLine } from '#model/test-plan.ts';
-import { printPlan, readingWithoutExtraWords } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';
 import { setUpTest } from './set-up.ts';
 import { verifyStrings } from './strings/en.ts';
@@ -69,10 +67,8 @@ function findDoubts(
   ];
 }
 
-function findMisreading({ typed, planned, invalidPart }: TestLine): readonly Doubt[] {
-  if (invalidPart !== undefined) return [['notSplit', typed, invalidPart]];
-  const reading = joinsRequests(typed) ? printPlan([planned!]) : readingWithoutExtraWords(typed);
-  return reading === null ? [] : [['readAs', typed, reading]];
+function findMisreading({ typed, invalidPart }: TestLine): readonly Doubt[] {
+  return invalidPart === undefined ? [] : [['notSplit', typed, invalidPart]];
 }
 
 function findGoalDoubts(plugin: OwnPlugin, scenario: Scenario, goal: string): readonly Doubt[] {

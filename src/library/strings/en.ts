@@ -2,8 +2,6 @@ import { formatNumber, plural } from '#base/english.ts';
 
 const GIVE_ENDS = 'give only their ends, from the last entry that all servers share';
 
-const ENDINGS = { ok: 'succeeds', fail: 'fails', unknown: 'ends with an unknown outcome' };
-
 export const en = {
   didYouMean: (name: string) => `did you mean ${name}?`,
   searchInterrupted: 'The search was interrupted, so there is no verdict.',
@@ -17,13 +15,8 @@ export const en = {
   skippedLine: (line: string) => `The plan line '${line}' was not possible at that time, and was skipped.`,
   unreachedLine: (line: string) => `The run ended before the plan line '${line}'.`,
   earlyEnd: {
-    warning: (until: number, missed: string, option: string) =>
-      `The run ends at ${until} ms, before ${missed}. Raise ${option} to see the result.`,
-    response: (client: string, command: string, outcome: keyof typeof ENDINGS, at: number) =>
-      `${client}’s request “${command}” ${ENDINGS[outcome]} at ${at} ms`,
-    pending: (client: string, command: string) => `${client}’s request “${command}” has ended`,
-    election: (node: string, at: number) => `${node} becomes the leader at ${at} ms`,
-    round: ({ name, at }: { readonly name: string; readonly at: number }) => `the round “${name}” is over at ${at} ms`,
+    pending: (until: number, client: string, option: string) =>
+      `The run ends at ${until} ms, long before ${client}’s request does. Raise ${option} to see the result.`,
     measured: (until: number, option: string, longer: number) =>
       `The run ends at ${until} ms, before its plan has had its full effect. Raise ${option} to ${longer} ms to see the result.`,
   },

@@ -33,7 +33,6 @@ test.each([
   'request c1 get x lease',
   'request c1 members n1,n2',
   'request c1 workload 400ms',
-  'crash n1 n2',
 ])('"%s" is refused by name', (line) => {
   expect(() => prepareJob(ETCD, { plan: `0s fire n1 election; 900ms ${line}` })).toThrow(`'900ms ${line}'`);
 });

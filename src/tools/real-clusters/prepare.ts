@@ -9,7 +9,7 @@ import type { RunOptions } from '#library/types.ts';
 import { CATEGORY, type Choice } from '#model/choice.ts';
 import { nodesOf } from '#model/choice-nodes.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
-import { printPlan, readingWithoutExtraWords } from '#model/text.ts';
+import { printPlan } from '#model/text.ts';
 import type { Planned, Scenario } from '#model/trace.ts';
 import { LIMITS } from '#model/world.ts';
 import { isKeyValue, readMode } from '#protocols/shared/client/node/key-value.ts';
@@ -27,8 +27,6 @@ export function withSettings(options: RunOptions, settings: RunOptions['settings
 
 export function prepareJob(system: System, options: RunOptions): Job {
   const { plugin, closest, timeUnit } = system;
-  const wordy = splitInlinePlan(options.plan ?? '').find((line) => readingWithoutExtraWords(line) !== null);
-  if (wordy !== undefined) throw new Error(`'${wordy}' has extra words. Separate servers with commas.`);
   const { scenario } = scenarioOf(plugin, withSettings(options, closest));
   const { plan, servers, config } = scenario;
   const problems = findProblems(system, scenario, options.until ?? Infinity);
@@ -101,6 +99,8 @@ function findLineProblem(system: System, scenario: Scenario, line: Choice): stri
         : 'fire can only choose etcd’s first leader, at the start of the plan';
     }
     case 'request':
+      if (line.routed && scenario.plan.some(([, { type }]) => type === 'cut' || type === 'partition'))
+        return 'real clients cannot be added or moved, so a plan with cuts must name the client with request';
       if (!line.node.split(',').every((id) => scenario.clients.includes(id))) return 'only clients can send requests';
       return findCommandProblem(system, scenario, line.command);
     default:

@@ -34,9 +34,9 @@ export function findLeftBehind(
   const warnings = new Map<Line, Sentence>();
   const placed = new Map<NodeId, Placement>();
   for (const line of findPlacingLines(lines)) {
-    const was = worlds.get(line.planned);
+    const was = worlds.get(line.choice);
     if (was === undefined) continue;
-    const choice = resolveLine(protocol, scenario, was, line.planned)[0]!;
+    const choice = resolveLine(protocol, scenario, was, line.choice)[0]!;
     if (refusal(scenario, was, choice, protocol) !== null) continue;
     if (choice.type === 'client') {
       placed.set(choice.node, choice);
@@ -88,7 +88,7 @@ function isUsedAfter(line: Line, lines: readonly Line[], world: World, client: N
 }
 
 /** The partition with each client in its server's group. Null if it lists a client elsewhere, or names roles or zones. */
-function withClientsInGroups({ planned }: Line, left: readonly Placement[]): Choice | null {
+function withClientsInGroups({ choice: planned }: Line, left: readonly Placement[]): Choice | null {
   if (planned.type !== 'partition') return null;
   const listed = planned.groups.flat();
   const isPlain = listed.every((id) => parseAlias(id) === null && zoneIn(id) === null);

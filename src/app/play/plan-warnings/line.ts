@@ -7,8 +7,6 @@ export interface Line {
   readonly at: Millis;
   readonly choice: Choice;
   readonly typed: string;
-  /** The plan's own choice, which differs from `choice` if lines were joined. */
-  readonly planned: Choice;
 }
 
 export interface LineWarning {

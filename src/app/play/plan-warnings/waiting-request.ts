@@ -1,4 +1,4 @@
-/** Advice for a request whose client is busy, or is cut off from its server. Unless it names one, that is the first client. */
+/** Advice for a request whose client is busy, or is cut off from its server. */
 import { serversInRole } from '#kernel/plan.ts';
 import { nodeOf } from '#model/choice-nodes.ts';
 import type { Choice, ChoiceOf } from '#model/choice.ts';
@@ -47,26 +47,16 @@ export function fromSpareClient(
 }
 
 /**
- * The lines with which the request reaches its server. If any client will do, they use one that the advice has put there,
- * or else a spare one. Otherwise they move its own client or, where clients stay in place, restore its link. Null if the
- * advice has already done that.
+ * The lines with which the request reaches its server. They move its client or, where clients stay in place, restore its
+ * link. Null if the advice has already done that.
  */
 export function withinReach(
-  protocol: Protocol,
-  scenario: Scenario,
-  world: World,
+  { addsClients }: Protocol,
   request: ChoiceOf<'request'> & { readonly to: NodeId },
-  anyClient: boolean,
-  { all, sinceCut }: Advice,
+  { sinceCut }: Advice,
 ): readonly Choice[] | null {
   const { node, to } = request;
   const links = [linkId(node, to), linkId(to, node)];
-  const repair: Choice = protocol.addsClients ? { type: 'client', node, to } : { type: 'mend', links };
-  if (sinceCut.some((one) => print(one) === print(repair))) return null;
-  if (!anyClient) return [repair, request];
-  const placed = sinceCut.find((one) => one.type === 'client' && one.to === to);
-  if (placed !== undefined) return [{ ...request, node: nodeOf(placed)! }];
-  const spare = fromSpareClient(protocol, scenario, world, request, all);
-  const isUseful = spare.length > 1 || spare.some((one) => reaches(world, nodeOf(one)!, to));
-  return isUseful ? spare : [repair, request];
+  const repair: Choice = addsClients ? { type: 'client', node, to } : { type: 'mend', links };
+  return sinceCut.some((one) => print(one) === print(repair)) ? null : [repair, request];
 }

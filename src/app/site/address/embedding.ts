@@ -3,7 +3,7 @@
  * are ignored. `docs/embedding.md` lists the messages.
  */
 import * as v from 'valibot';
-import { withLeaderName } from '#kernel/plan.ts';
+import { withCommas } from '#model/plan-words.ts';
 import type { PluginSource } from '#model/plugin.ts';
 import { parse } from '#model/text.ts';
 import { openFragment } from './address.ts';
@@ -81,12 +81,7 @@ async function obey(lab: Lab, plugins: readonly PluginSource[], request: Request
       return lab[request.type](request.direction);
     case 'choose': {
       const state = lab.store.getState();
-      const choice = withLeaderName(
-        state.plugin.protocol,
-        state.branch.scenario,
-        momentOf(state).world,
-        parse(request.line),
-      );
+      const choice = parse(withCommas(request.line, state.branch.scenario));
       if (!(await lab.choose(choice))) throw new Error(lab.store.getState().problem?.detail ?? request.line);
     }
   }

@@ -96,14 +96,20 @@ export function setupOf({ search }: ProtocolPlugin, draft: ExploreDraft): Setup 
 export async function shapeOf(
   plugin: ProtocolPlugin,
   { faults, every, settings, plan }: ShapeDraft,
+  isOld = false,
 ): Promise<ReturnType<typeof readShape>> {
   const { readShape: read } = await import('./shape.ts');
-  return read(plugin, await plugin.randomTests(), {
-    faults,
-    every: every ?? undefined,
-    settings,
-    plan: plan.split('\n'),
-  });
+  return read(
+    plugin,
+    await plugin.randomTests(),
+    {
+      faults,
+      every: every ?? undefined,
+      settings,
+      plan: plan.split('\n'),
+    },
+    isOld,
+  );
 }
 
 class Exploration {

@@ -1,14 +1,18 @@
-/** The query of the Find violations page. `form` holds the form, and `start=1` starts its search. */
+/**
+ * The query of the Find violations page. `form` holds the form, and `start=1` starts its search. Without
+ * `format`, the form's plan is from an old link.
+ */
 import * as v from 'valibot';
 import { pluginNamed } from '#app/plugins/plugins.ts';
 import { plain } from '#app/share/checked.ts';
 import { packJson, unpackJson } from '#app/share/codec.ts';
+import { FIRST_STRICT_FORMAT, readOldPlan } from '#app/share/old-plans.ts';
 import type { LoadError } from '#app/share/strings/load-error.ts';
 import { FAULT_KINDS } from '#checks/fuzz/shape.ts';
 import type { PluginSource, ProtocolPlugin } from '#model/plugin.ts';
 import { DEFAULT_VARIANT } from '#model/search-config.ts';
 import { LIMITS } from '#model/world.ts';
-import { MAX_WORKERS, type ExploreDraft } from './explore.ts';
+import { MAX_WORKERS, shapeOf, type ExploreDraft } from './explore.ts';
 import { ORDERS } from './job.ts';
 
 const integer = (min: number, max = Number.MAX_SAFE_INTEGER) =>
@@ -40,7 +44,8 @@ function schemaOf({ protocol, rules, search }: ProtocolPlugin): v.GenericSchema<
 }
 
 export async function encodeSearch(draft: ExploreDraft, starts = false): Promise<string> {
-  return `form=${await packJson(draft)}${starts ? '&start=1' : ''}`;
+  const format = draft.shape.plan === '' ? '' : `format=${FIRST_STRICT_FORMAT}&`;
+  return `${format}form=${await packJson(draft)}${starts ? '&start=1' : ''}`;
 }
 
 export interface LinkedSearch {
@@ -60,5 +65,11 @@ export async function decodeSearch(
   if (typeof name !== 'string') return name;
   const plugin = await pluginNamed(sources, name);
   if ('kind' in plugin) return plugin;
-  return unpackJson(packed, schemaOf(plugin), (draft) => ({ draft, starts: parameters.get('start') === '1' }));
+  const draft = await unpackJson(packed, schemaOf(plugin), (read) => read);
+  if (!('shape' in draft)) return draft;
+  const starts = parameters.get('start') === '1';
+  if (parameters.has('format') || draft.shape.plan === '') return { draft, starts };
+  const [old, now] = [await shapeOf(plugin, draft.shape, true), await shapeOf(plugin, draft.shape)];
+  const plan = readOldPlan(draft.shape.plan, { ...old, plan: old.example.plan }, { ...now, plan: now.example.plan });
+  return { draft: { ...draft, shape: { ...draft.shape, plan } }, starts };
 }

@@ -5,8 +5,9 @@ import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { RandomTests } from '#model/random-test.ts';
 import type { Millis, Plain } from '#model/protocol.ts';
 import { errorSentence } from '#model/sentence.ts';
-import { parsePlanned } from '#model/text.ts';
+import { readPlanned } from '#model/text.ts';
 import type { Planned, Scenario } from '#model/trace.ts';
+import { NEWEST_FORMAT } from '#app/share/format.ts';
 import { checkedPlan, pluginSettings } from '#app/share/scenario.ts';
 import type { LoadError } from '#app/share/strings/load-error.ts';
 
@@ -20,11 +21,12 @@ export interface ShapeParts {
   readonly plan?: readonly string[] | undefined;
 }
 
-/** The resulting shape is null if there are no constraints. `example` is the first seed's cluster with only the plan. */
+/** The resulting shape is null if there are no constraints. `example` is the first seed's cluster with only the plan. For `isOld`, see `checkedPlan`. */
 export function readShape(
   plugin: ProtocolPlugin,
   randomTests: RandomTests,
   { faults = [], every, settings = {}, plan = [] }: ShapeParts,
+  isOld = false,
 ): { readonly shape: Shape | null; readonly example: Scenario; readonly loadErrors: readonly LoadError[] } {
   const loadErrors: LoadError[] = [];
   const fixed = pluginSettings(loadErrors, plugin, settings);
@@ -34,30 +36,18 @@ export function readShape(
     ...(Object.keys(fixed).length === 0 ? {} : { settings: fixed }),
   };
   // This cluster has the most nodes named in the plan, so any node that it lacks is missing from all clusters.
-  const { scenario } = shaped(plugin, randomTests, { ...shape, plan: [...readable(plan), ...wideners(plan)] })(1, []);
+  const { scenario } = shaped(plugin, randomTests, { ...shape, plan: plan.flatMap(sizingLines) })(1, []);
   const problem = shape.settings === undefined ? null : settingsError(plugin, scenario);
   if (problem !== null) loadErrors.push({ kind: 'unfit-settings', detail: errorSentence(problem) });
-  const planned = checkedPlan(loadErrors, plugin, scenario, plan);
+  const planned = checkedPlan(loadErrors, plugin, scenario, plan, NEWEST_FORMAT, isOld);
   const whole: Shape = planned.length === 0 ? shape : { ...shape, plan: planned };
   return { shape: Object.keys(whole).length === 0 ? null : whole, example: { ...scenario, plan: planned }, loadErrors };
 }
 
 /**
- * `isolate` lists the other nodes of the example, and would miss the rest of a larger cluster. A line with a node that no
- * cluster has makes the largest one the example.
+ * The nodes of a line in the page's words are not known yet, and `isolate` lists all nodes of the example. Such a line
+ * therefore counts as one with a node that no cluster has, which makes the largest cluster the example.
  */
-function wideners(lines: readonly string[]): readonly Planned[] {
-  return lines.some((line) => /^\s*\S+\s+isolate\s/i.test(line)) ? [[0, { type: 'crash', node: 'any' }]] : [];
-}
-
-/** Returns the lines that parse. `checkedPlan` reports errors in the others. */
-function readable(lines: readonly string[]): readonly Planned[] {
-  return lines.flatMap((line) => {
-    try {
-      const planned = parsePlanned(line);
-      return planned === null ? [] : [planned];
-    } catch {
-      return [];
-    }
-  });
+function sizingLines(line: string): readonly Planned[] {
+  return /^\s*(?:#|$)/.test(line) ? [] : [readPlanned(line) ?? [0, { type: 'crash', node: 'any' }]];
 }

@@ -8,6 +8,7 @@ import { pluginNamed } from '#app/plugins/plugins.ts';
 import { plain } from '#app/share/checked.ts';
 import { decodeLink, encodeLink, packJson, unpackJson } from '#app/share/codec.ts';
 import { NEWEST_FORMAT } from '#app/share/format.ts';
+import { FIRST_STRICT_FORMAT, readOldPlan } from '#app/share/old-plans.ts';
 import { assemble, checkedPlan } from '#app/share/scenario.ts';
 import type { LoadError } from '#app/share/strings/load-error.ts';
 import { explain } from '#app/share/strings/strings.ts';
@@ -18,7 +19,6 @@ import { sentence, type Sentence } from '#model/sentence.ts';
 import { traceUntil, type Planned, type Scripted } from '#model/trace.ts';
 import {
   changedSetup,
-  formatPlanLine,
   MAX_RUNS,
   testOfExperiment,
   testOfRun,
@@ -35,10 +35,8 @@ const MAX_NAME_LENGTH = 60;
 export async function encodeLoadTest(
   plugin: ProtocolPlugin,
   { scenario, duration, warmUp }: RunSpec,
-  { experiment = null, variants: typed = [] }: Partial<Pick<LoadTest, 'experiment' | 'variants'>> = {},
+  { experiment = null, variants = [] }: Partial<Pick<LoadTest, 'experiment' | 'variants'>> = {},
 ): Promise<string> {
-  const test = testOfRun(plugin, { scenario, duration, warmUp });
-  const variants = typed.map((variant) => withTranslatedPlan(test, variant, NEWEST_FORMAT));
   const shared = { trace: traceUntil(scenario, [], 0), position: 0, checksum: null };
   const { fragment } = await encodeLink(plugin, shared);
   return [
@@ -76,19 +74,22 @@ export function decodeView(query: string): LoadView {
   return { selected: parameters.get('run'), overlay: parameters.get('charts') === 'all' };
 }
 
-/** Links up to this format kept `isolate` and `reconnect` in their variants. Later ones have the translated lines. */
+/** Links up to this format kept `isolate` and `reconnect` in their variants. Formats 13 and 14 have the translated lines. */
 const LAST_UNTRANSLATED_FORMAT = 12;
 
-/** A plan with a mistake stays as it is, so that the page reports that line. */
-function withTranslatedPlan(test: LoadTest, variant: Variant, format: number): Variant {
+/** Rewrites the plan of an old link's variant, so that it runs as it did. */
+function withOldPlan(test: LoadTest, variant: Variant): Variant {
+  if (variant.changes.plan === undefined) return variant;
   const { plugin, base } = test;
-  if (!/\b(?:isolate|reconnect)\b/i.test(variant.changes.plan ?? '')) return variant;
   const { settings, plan: text } = changedSetup(test, variant.changes);
   const lines = text.split('\n');
   const { scenario } = assemble(plugin, { ...base, settings, plan: lines });
-  const errors: LoadError[] = [];
-  const plan = checkedPlan(errors, plugin, scenario, lines, format).map(formatPlanLine).join('\n');
-  return errors.length > 0 ? variant : { ...variant, changes: { ...variant.changes, plan } };
+  const read = (format: number) => {
+    const loadErrors: LoadError[] = [];
+    return { loadErrors, plan: checkedPlan(loadErrors, plugin, scenario, lines, format, format < FIRST_STRICT_FORMAT) };
+  };
+  const plan = readOldPlan(variant.changes.plan, read(LAST_UNTRANSLATED_FORMAT), read(NEWEST_FORMAT));
+  return { ...variant, changes: { ...variant.changes, plan } };
 }
 
 const Variants = v.pipe(
@@ -142,7 +143,10 @@ async function decodeRuns(
   return {
     ...test,
     experiment,
-    variants: variants.map((one) => withTranslatedPlan(test, one, LAST_UNTRANSLATED_FORMAT)),
+    variants:
+      Number.parseInt(parameters.get('s')!) < FIRST_STRICT_FORMAT
+        ? variants.map((one) => withOldPlan(test, one))
+        : variants,
   };
 }
 

@@ -4,7 +4,7 @@ import { CATEGORY } from '#model/choice.ts';
 import { withPlannedClients } from '#model/clients.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Goal } from '#model/guide.ts';
-import { isVerb, parse } from '#model/text.ts';
+import { isVerb, parseStart } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';
 import { goalError, requireName } from './errors.ts';
 import { listedActions, type Condition } from './forms.ts';
@@ -24,7 +24,7 @@ function checkCondition(condition: Condition, { plugin, scenario }: Subject): vo
   const { kind, text, node, peer, client, choice, note, rule, outcome, servers } = condition;
   if (kind === 'moved') throw goalError((strings) => strings.onlyPlacement);
   const { clients } = withPlannedClients(plugin.protocol, scenario);
-  for (const id of choice === undefined ? [node, peer] : nodesOf(parse(choice)))
+  for (const id of choice === undefined ? [node, peer] : nodesOf(parseStart(choice)))
     if (id !== undefined) requireName('node', id, [...scenario.servers, ...clients]);
   if (client !== undefined) requireName('client', client, clients);
   if (note !== undefined) requireName('note', note, Object.keys(plugin.notes));

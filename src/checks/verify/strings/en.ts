@@ -19,7 +19,6 @@ export const verifyStrings = defineStrings('verify', {
       `The run ended at ${until} ms, before it reached “${lines.join('; ')}”.`,
     outOfReach: (line: string, client: string, server: string) =>
       `In “${line}”, ${client} is cut off from ${server}, so another server may answer. To reach ${server}, add “mend ${client}-${server}” before that line.`,
-    readAs: (line: string, reading: string) => `“${line}” is read as “${reading}”. Write one action per line.`,
     notSplit: (line: string, part: string) => `“${line}” is read as one action, because “${part}” is not a valid line.`,
     unknownName: (condition: string, why: string) => `The condition “${condition}” can never be true (${why}).`,
     trueAtStart: (goal: string) =>

@@ -1,5 +1,5 @@
 /** `compare`: two runs under the same faults, their differences, and one table of both. */
-import { cutAfter, latestAt, type Branch } from '#app/run/branch.ts';
+import { latestAt, type Branch } from '#app/run/branch.ts';
 import { computeUntil, differences, type Difference } from '#app/play/compare/differences.ts';
 import { findMismatches } from '#app/play/compare/mismatches.ts';
 import { encodePair } from '#app/play/compare/pair-link.ts';
@@ -10,7 +10,6 @@ import { runTitles } from '#app/play/compare/titles.ts';
 import { comparisonStrings } from '#app/play/compare/strings/en.ts';
 import { time } from '#cli/arguments.ts';
 import { defineCommand, EXIT, table, writeJson, type Context } from '#cli/command.ts';
-import { findEarlyEnd } from '#cli/conclusion.ts';
 import { unguaranteedLines } from '#cli/state-lines.ts';
 import { cli, LANGUAGE } from '#cli/strings/strings.ts';
 import { timeoutsAt } from '#app/run/timeouts.ts';
@@ -52,7 +51,7 @@ export const compare = defineCommand({
   about: 'Compares two runs, A and B, under the same faults.',
   flags: COMPARE_FLAGS,
   async run({ flags, positionals }, context) {
-    const { branches, until: end, areOpenEnded, leftOut, isSaved } = await runsOf(context, flags, positionals);
+    const { branches, until: end, leftOut, isSaved } = await runsOf(context, flags, positionals);
     const until = await computeBoth(
       context,
       branches,
@@ -70,10 +69,6 @@ export const compare = defineCommand({
         world: branch.moments[cursor]!.world,
       });
     const [a, b] = mapPair(runTitles(branches, LANGUAGE), (title, side) => check(positions[side], until, title));
-    for (const side of SIDES) {
-      const warning = areOpenEnded[side] ? await earlyEndOf(positions[side], until, [a, b][side]!.run) : null;
-      if (warning !== null) context.warn(`${LETTERS[side]}: ${warning}`);
-    }
     const link = `#${(await encodePair(positions, until, true)).fragment}&open=none`;
     const document: CompareDocument = { until, runs: [a.run, b.run], differences: found, leftOut, link };
     if (flags.json === true) writeJson(context, document);
@@ -91,13 +86,6 @@ async function computeBoth(context: Context, branches: Pair<Branch>, wanted: Mil
   }
   if (until < wanted) context.warn(cli.wrong.longest(until, LIMITS.moments));
   return until;
-}
-
-function earlyEndOf({ branch, cursor }: Position, until: Millis, { operations }: RunReport): Promise<string | null> {
-  const { plugin, scenario, moments } = branch;
-  return findEarlyEnd({ plugin, scenario, until, world: moments[cursor]!.world, operations }, () =>
-    cutAfter(branch, cursor),
-  );
 }
 
 /** Uses the same verdicts as `run`, which checks the whole history directly. The page does that in a worker. */

@@ -25,6 +25,7 @@ import {
   scenarioOf,
 } from '#cli/commands/run.ts';
 import { isCodeFile } from '#cli/own-file.ts';
+import { findNarratedEnd } from '#cli/conclusion.ts';
 import { warnOfCorrectedRun, warnOfPlan } from '#cli/diagnosis.ts';
 import { repeatActions, warnOfNewRun } from '#cli/recording.ts';
 import { cli, LANGUAGE } from '#cli/strings/strings.ts';
@@ -69,8 +70,6 @@ interface Runs {
   readonly branches: Pair<Branch>;
   /** The time at which the runs end unless `--until` is given. */
   readonly until: Millis;
-  /** For each run, see `isOpenEnded`. */
-  readonly areOpenEnded: Pair<boolean>;
   /** Lines of A's plan that B's protocol does not understand. */
   readonly leftOut: readonly string[];
   /** For new runs, the user has already been warned of those lines, and of disks that B lacks. */
@@ -116,10 +115,18 @@ async function newRuns(context: Context, flags: Flags, first?: string, second?: 
     ...('b-plan' in flags && { plan: flags['b-plan'] }),
     ...('b-set' in flags && { set: flags['b-set'] }),
   };
+  const branches = [await begin(0, a), await begin(1, b)] as const;
+  const endOf = async (side: 0 | 1, own: Flags): Promise<Millis> => {
+    const { plugin, scenario, script } = branches[side];
+    const usual = defaultEndOf(scenario, base, own.plan);
+    if (!isOpenEnded(base, own)) return usual;
+    const { until, warning } = await findNarratedEnd(plugin, scenario, usual, script);
+    if (warning !== null) context.warn(`${LETTERS[side]}: ${warning}`);
+    return until;
+  };
   return {
-    branches: [await begin(0, a), await begin(1, b)],
-    until: Math.max(defaultEndOf(a.scenario, base, flags.plan), defaultEndOf(b.scenario, base, flagsOfB.plan)),
-    areOpenEnded: [isOpenEnded(base, flags), isOpenEnded(base, flagsOfB)],
+    branches,
+    until: Math.max(await endOf(0, flags), await endOf(1, flagsOfB)),
     leftOut,
   };
 }
@@ -152,7 +159,7 @@ async function savedRuns(context: Context, flags: Flags, first: string, second?:
       : [await openRun(context, first), await openRun(context, second), 0];
   const branches = [await replayed(a), await replayed(b)] as const;
   const until = Math.max(time, ...branches.map(({ moments }) => moments.at(-1)!.world.now));
-  return { branches, until, areOpenEnded: [false, false], leftOut: [], isSaved: true };
+  return { branches, until, leftOut: [], isSaved: true };
 }
 
 /** Returns both runs from the link or file of a comparison, and its saved time. */

@@ -5,6 +5,7 @@ import { FAULT_KINDS, shaped, type FaultKind, type Shape } from '#checks/fuzz/sh
 import { throwFirstLoadError, withSuggestion } from '#library/input.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { printPlan } from '#model/text.ts';
+import { inLabUnits } from '#model/typed-settings.ts';
 import { splitList, settingsIn, time, warnOfSettings } from '#cli/arguments.ts';
 import { BadInput, type Context } from '#cli/command.ts';
 import { SET_FLAG, type FlagTable, type FlagValues } from '#cli/flags.ts';
@@ -62,11 +63,11 @@ function faultNamed(name: string): FaultKind {
 }
 
 /** Formats a shape as flags, with the plan on one line. */
-export function shapeText({ faults, every, settings = {}, plan }: Shape): string {
+export function shapeText({ protocol }: ProtocolPlugin, { faults, every, settings = {}, plan }: Shape): string {
   return [
     ...(faults === undefined ? [] : [`--faults ${faults.toSorted().join()}`]),
     ...(every === undefined ? [] : [`--every ${every}ms`]),
-    ...Object.entries(settings).map(([key, value]) => `--set ${key}=${String(value)}`),
+    ...Object.entries(inLabUnits(protocol.settings, settings)).map(([key, value]) => `--set ${key}=${String(value)}`),
     ...(plan === undefined ? [] : [`--plan '${printPlan(plan).replaceAll('\n', '; ')}'`]),
   ].join(' ');
 }

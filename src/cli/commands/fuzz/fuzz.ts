@@ -183,7 +183,7 @@ async function documentOf(
   return {
     protocol: shortName(plugin.protocol.name),
     off,
-    shape: shape === undefined ? null : shapeText(shape),
+    shape: shape === undefined ? null : shapeText(plugin, shape),
     deep,
     version: await versionOf(plugin),
     seeds: { from, last },

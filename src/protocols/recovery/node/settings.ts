@@ -12,7 +12,7 @@ export const RECOVERY_SETTINGS = [
     min: 0,
     max: 1_073_741_823_000,
     unit: 'ms',
-    real: { product: 'PostgreSQL', unit: 's' },
+    productUnit: 's',
   },
   { key: 'wal_segment_size', kind: 'number', value: 16, min: 1, max: 1_024, unit: 'MB' },
   {

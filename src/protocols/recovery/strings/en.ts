@@ -160,7 +160,6 @@ const english: RecoveryStrings = {
   ],
   differences: [
     'archive_mode is on by default, and timeline history files are stored even if it is off. The value always is read as on, so the replica archives nothing.',
-    'A bare number in archive_timeout means milliseconds. PostgreSQL reads it as seconds.',
     'Backups copy rows instead of pages, and every row and log record counts as 1 MB.',
     'A missing backup, chain or timeline is found before the server erases its data.',
     'A server that crashes during recovery is empty afterwards. PostgreSQL resumes the recovery.',
@@ -246,7 +245,7 @@ const english: RecoveryStrings = {
       archive_mode: `archive_mode
       Whether closed segments are copied to the archive. PostgreSQL’s default is off, which leaves only the backups.`,
       archive_timeout: `archive_timeout
-      Closes the open segment after this long, which limits how much a disaster can lose. 0 means never, as in PostgreSQL. A bare number means milliseconds here but seconds in PostgreSQL, so write the unit, as in 60s.`,
+      Closes the open segment after this long, which limits how much a disaster can lose. 0 means never, as in PostgreSQL. With --set and in files, a bare number means seconds.`,
       wal_segment_size: `wal_segment_size
       The size at which a segment is closed. Here every record and every row counts as 1 MB.`,
       recovery_target_action: `recovery_target_action

@@ -82,6 +82,7 @@ export const table = translate<typeof appStrings>('app', {
     unknownExample: (name, known) => zh`没有名为“${name}”的示例。现有的示例是 ${list(known)}。`,
     unknownStep: (name, count) => zh`本教程没有步骤“${name}”，只有第 1 到第 ${count} 步。`,
     link: '打开此链接时出现问题',
+    plan: '此场景的计划无法运行',
     file: '打开此文件时出现问题',
     tooLarge: (megabytes) => zh`文件超过 ${megabytes} MB，请截取一部分再打开`,
     tooLargeUnpacked: (megabytes) => zh`文件解压后超过 ${megabytes} MB，请只打开其中一部分`,

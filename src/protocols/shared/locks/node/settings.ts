@@ -14,6 +14,7 @@ const CYCLE = [
     max: 600_000,
     unit: 'ms',
     replyWithin: 1,
+    follows: ['ttl', 'lease', 'sessionTimeout', 'sessionLease', 'grace', 'lockDelay', 'work'],
     expiry: { timer: 'deadline' },
   },
   { key: 'resource', kind: 'text', value: '' },

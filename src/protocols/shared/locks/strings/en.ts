@@ -41,7 +41,7 @@ const english = {
     retryAfter: `Client retries after
       How long a client waits for a response before it resends its request.`,
     giveUpAfter: `Client gives up after
-      How long a client may spend waiting for and using a lock before it abandons the operation.`,
+      How long a client may spend waiting for and using a lock before it abandons the operation. Unless you set it, it grows with the lease.`,
     resource: `Resource
       The server that stores the protected lists. It is not part of the lock service. If empty, the last server is used.`,
   }),

@@ -18,7 +18,6 @@ export const table = translate<typeof verifyStrings>('verify', {
     unreached: (lines, until) => `运行在 ${until} ms 结束，尚未执行到“${lines.join('; ')}”。`,
     outOfReach: (line, client, server) =>
       `执行“${line}”时，${client} 到 ${server} 的链路已切断，因此可能由其他节点回复。要发给 ${server}，请在该行之前加上“mend ${client}-${server}”。`,
-    readAs: (line, reading) => `“${line}”被理解为“${reading}”。请每行只写一个操作。`,
     notSplit: (line, part) => `“${line}”被当作一个操作，因为“${part}”不是有效的计划行。`,
     unknownName: (condition) => `条件“${condition}”永远不会成立，请检查其中的名称和数量。`,
     trueAtStart: (goal) =>

@@ -132,7 +132,6 @@ export const table = translate<typeof recoveryStrings>('recovery', {
   ],
   differences: [
     'archive_mode 默认开启；即使关闭，时间线历史文件也会保存。取值 always 按 on 处理，所以从节点不会归档。',
-    'archive_timeout 中不带单位的数字表示毫秒，而 PostgreSQL 按秒处理。',
     '备份复制的是行而不是页，每一行和每条日志记录都按 1 MB 计算。',
     '备份、备份链或时间线缺失时，节点在清空数据之前就会发现。',
     '节点如果在恢复期间崩溃，重启后就没有任何数据。PostgreSQL 则会继续恢复。',
@@ -214,7 +213,7 @@ export const table = translate<typeof recoveryStrings>('recovery', {
       archive_mode: `archive_mode
       是否把已关闭的日志段复制到归档。PostgreSQL 默认为 off，此时归档中只有备份。`,
       archive_timeout: `archive_timeout
-      当前日志段经过这段时间后就会关闭，以限制灾难中丢失的数据量。与 PostgreSQL 一样，0 表示不定时关闭。不带单位的数字在这里表示毫秒，在 PostgreSQL 中却表示秒，所以请写上单位，例如 60s。`,
+      当前日志段经过这段时间后就会关闭，以限制灾难中丢失的数据量。与 PostgreSQL 一样，0 表示不定时关闭。在 --set 和文件中，不带单位的数字表示秒。`,
       wal_segment_size: `wal_segment_size
       日志段达到多大就关闭。这里每条记录和每一行都按 1 MB 计算。`,
       recovery_target_action: `recovery_target_action

@@ -6,6 +6,7 @@ import type { Action } from '#model/guide.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { withPreset } from '#model/presets.ts';
 import type { Plain, RuleId, Setting } from '#model/protocol.ts';
+import { followingTimeouts } from '#model/typed-settings.ts';
 import type { Scenario } from '#model/trace.ts';
 
 type Config = Scenario['config'];
@@ -18,7 +19,11 @@ export function withRuleToggled({ off }: Scenario, rule: RuleId): Pick<Scenario,
 export function withSetting(plugin: ProtocolPlugin, config: Config, setting: Setting, next: Plain): Config {
   const { key, value, overriddenBy = key } = setting;
   if (key === plugin.presets?.setting.key) return withPreset(plugin, config, String(next));
-  const { [key]: _, [overriddenBy]: __, ...rest } = config;
+  const {
+    [key]: _,
+    [overriddenBy]: __,
+    ...rest
+  } = { ...config, ...followingTimeouts(plugin.protocol.settings, config, { [key]: next }) };
   return next === value ? rest : { ...rest, [key]: next };
 }
 

@@ -7,7 +7,6 @@ const quoteAll = (lines: readonly string[]): string => lines.map((line) => `“$
 
 export const table = translate<typeof planWarningStrings>('plan-warnings', {
   idle: (line, why) => `“${line}”在该时刻未生效：${explainRefusal(why, CHINESE)}。`,
-  oneRequest: (line, reading) => `“${line}”被理解为一个请求：“${reading}”。请每行只写一个请求。`,
   waitingRequest: (line, client, instead) =>
     zh`“${line}”要等 ${client} 完成之前的请求。${
       instead.length > 0
@@ -20,8 +19,4 @@ export const table = translate<typeof planWarningStrings>('plan-warnings', {
     zh`“${line}”不会让 ${pairs.map(([client, server]) => `${client} 与 ${server}`).join('、')} 留在同一侧，因为客户端不会跟随节点移动。要让它们在同一侧，请写成${quoteAll(instead)}。`,
   alreadyCut: '这些链路已经切断',
   alreadyConnected: '没有可恢复的链路',
-  repeatedRole: (line, instead) =>
-    zh`“${line}”两次指向同一个节点。${
-      instead.length > 0 ? `要指定不同的节点，请写成${quoteAll(instead)}。` : '请直接写出节点的名称。'
-    }`,
 });

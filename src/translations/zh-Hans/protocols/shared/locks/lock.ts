@@ -26,7 +26,7 @@ export const table = translate<typeof lockStrings>('lock', {
     retryAfter: `客户端重试间隔
       客户端等待响应多久后重发请求。`,
     giveUpAfter: `客户端放弃时限
-      客户端等锁和用锁的总时长上限，超过就放弃该操作。`,
+      客户端等锁和用锁的总时长上限，超过就放弃该操作。未单独设置时，它会随租约一起延长。`,
     resource: `资源
       保存受保护列表的节点，不属于锁服务。留空则使用最后一个节点。`,
   }),
