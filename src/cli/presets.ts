@@ -14,7 +14,7 @@ import type { Scenario, Scripted } from '#model/trace.ts';
 import { LIMITS } from '#model/world.ts';
 import { BadInput, pluginOf, type Context } from './command.ts';
 import { isMissing } from './file-text.ts';
-import { cli } from './strings/strings.ts';
+import { cli, LANGUAGE } from './strings/strings.ts';
 
 export interface FoundPreset {
   readonly plugin: ProtocolPlugin;
@@ -33,6 +33,8 @@ export function findPreset(plugins: readonly ProtocolPlugin[], typed: string): F
   });
   const protocols = found.map(({ preset }) => preset.scenario.protocol);
   if (protocols.length > 1) throw new BadInput(cli.wrong.severalScenarios(name, protocols));
+  const problem = found[0]?.preset.problem;
+  if (problem !== undefined) throw new BadInput(problem[LANGUAGE]);
   return found[0];
 }
 

@@ -30,9 +30,10 @@ test('mistakes are reported as BadInput', async () => {
   await expect(loadProtocol('./raft.ts')).rejects.toThrow('pass the text of the protocol’s file');
   expect(() => run({ id: '', name: '', source: storeFile() })).toThrow('this is not a loaded protocol');
   const store = await loadProtocol(storeFile());
-  await expect(verify(store, { One: { plan: 'soon' } })).rejects.toThrow(
-    "verify: In 'One', the plan line 'soon' is not valid",
+  await expect(verify(store, { One: { plan: '', expect: 'leads and' } })).rejects.toThrow(
+    "verify: In 'One', the goal is not valid",
   );
+  expect(await verify(store, { One: { plan: 'soon' }, Two: { plan: '' } })).toMatchObject({ passed: 1, failed: 1 });
   await expect(verify(store, 'raft-9')).rejects.toThrow('one of: raft-1, raft-2');
 });
 

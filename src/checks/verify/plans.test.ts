@@ -100,12 +100,24 @@ test.each<[ScenarioTest, string]>([
   [{ plan: '1s restart n1' }, '“1000ms restart n1” had no effect: n1 is'],
   [{ plan: '1s crash leader' }, 'had no effect: there is no leader'],
   [{ plan: '1s write x = 1 on the leader' }, 'request c1>leader put x 1'],
-  [{ plan: '1s crash n1 n2' }, 'is read as “1000ms crash n1”'],
-  [{ plan: '1s write x=1, y=2' }, 'put x 1,y=2'],
   [{ plan: '1s write x = 1', expect: 'never c1.1 = ok' }, 'already true at the start'],
   [{ plan: '1s write x = 1', expect: 'c1.1 = ok and never down n7' }, '“down n7” can never be true'],
 ])('the scenario %j passes with a warning', (scenario, warning) => {
   expect(resultOf(durable, scenario, false)).toEqual({ failure: null, warning: expect.stringContaining(warning) });
+});
+
+test.each([
+  ['1s crash n1 for 1s', '“2000ms restart n1”'],
+  ['1s write x=1, y=2', '“1s write y=2”'],
+  ['1s crash n1 n9', 'n9'],
+])('the line “%s” fails only its own test, and its scenario does not run', { tags: 'slow' }, async (plan, advice) => {
+  const scenarios = { good: { plan: '1s crash n1 n2', expect: 'down n2' }, bad: { plan } };
+  const plugin = await loadOwnPlugin(storeFile(`scenarios: ${JSON.stringify(scenarios)},`));
+  expect(resultsOf(plugin, scenarios, false)).toEqual([
+    PASS,
+    { failure: expect.stringContaining(advice), warning: null },
+  ]);
+  expect(plugin.scenarios.map(({ problem }) => problem?.en)).toEqual([undefined, expect.stringContaining(advice)]);
 });
 
 test('a missed goal comes with the line that was not reached', () => {
@@ -154,17 +166,15 @@ test(
   },
 );
 
-test.each(['2s crash n9', '2s later', 'drop it'])(
-  'a file whose request ends with “; %s” still loads',
-  { tags: 'slow' },
-  async (rest) => {
-    const plan = `1s request c1 take; ${rest}`;
-    const plugin = await loadOwnPlugin(
-      ticketsFile(`scenarios: { one: { plan: '${plan}', expect: 'never down n7' } },`),
-    );
-    expect(resultOf(plugin, { plan }).warning).toContain(`because “${rest}” is not a valid line`);
-  },
-);
+test.each([
+  ['2s crash n9', 'failure', 'n9'],
+  ['2s later', 'failure', "'later' is not an action"],
+  ['drop it', 'warning', 'because “drop it” is not a valid line'],
+] as const)('a file whose request ends with “; %s” still loads', { tags: 'slow' }, async (rest, kind, text) => {
+  const plan = `1s request c1 take; ${rest}`;
+  const plugin = await loadOwnPlugin(ticketsFile(`scenarios: { one: { plan: '${plan}', expect: 'never down n7' } },`));
+  expect(resultOf(plugin, { plan })[kind]).toContain(text);
+});
 
 test('a request to a server that its client is cut off from gets a warning, whose advice works', () => {
   const lines = ['1s isolate n1', '2s isolate n2', '3s write x = 1 on n1'];

@@ -45,14 +45,6 @@ sweep([
   ['too many servers', ownFile('servers: 10,'), 'servers must be a whole number from 1 to 9', 4],
   ['an unknown fault', ownFile("faults: ['fire'],"), 'faults may contain only crash, pause', 4],
   ['an unknown persistent field', ownFile("persistent: ['m'],"), 'persistent.m is not a field of the initial state', 4],
-  [
-    'an invalid plan',
-    scenario('plan: `1s heal\n2s explode n1`'),
-    "In 'A run', the plan line '2s explode n1' is not valid",
-    11,
-  ],
-  ['an unknown node', scenario("plan: '1s crash n4'"), 'there is no node n4; use one of: n1, n2, n3, c1, c2', 10],
-  ['an invalid command', scenario("plan: '1s request c1 fly'"), "the plan line '1s request c1 fly' is not valid", 10],
   ['an invalid goal', scenario("plan: '', expect: 'leads and'"), "In 'A run', the goal is not valid", 10],
   ['an unknown rule', scenario("plan: '', off: ['two']"), "there is no rule 'two'; use one of: one-copy", 10],
   ['an unknown property', scenario("plan: '', violates: 'Safety'"), "there is no property 'Safety'", 10],
@@ -102,4 +94,13 @@ test('code is loaded only through a list that has the source of users’ protoco
     line: 1,
   });
   expect([shortName(name), shortName('raft')]).toEqual([expect.stringMatching(/^own-[\da-f]{8}$/), 'raft']);
+});
+
+test.each([
+  ['plan: `1s heal\n2s explode n1`', "the plan line '2s explode n1' is not valid"],
+  ["plan: '1s crash n4'", 'there is no node n4; use one of: n1, n2, n3, c1, c2'],
+  ["plan: '1s request c1 fly'", "the plan line '1s request c1 fly' is not valid"],
+])('a file with %s loads, and its scenario says why it cannot run', async (fields, why) => {
+  const { scenarios } = await loadOwnPlugin(scenario(fields));
+  expect([scenarios[0]!.scenario.plan, scenarios[0]!.problem?.en]).toEqual([[], expect.stringContaining(why)]);
 });

@@ -1,7 +1,8 @@
 /** Loads a user's protocol, or a file of tests, from its source. */
-import { testProblem, type TestProblem } from '#checks/verify/test-problem.ts';
+import { sentence } from '#model/sentence.ts';
+import { problemText, testProblem, type TestProblem } from '#checks/verify/test-problem.ts';
 import { CodeError, ownName } from '#model/own-name.ts';
-import type { Guest, OwnPlugin, Tests } from '#model/own-tests.ts';
+import type { Guest, OwnPlugin, Test, Tests } from '#model/own-tests.ts';
 import { DescriptionError, readDescription, readTests } from '#protocols/own/description.ts';
 import { ownPlugin } from '#protocols/own/plugin.ts';
 import { SandboxError } from './sandbox-error.ts';
@@ -41,7 +42,18 @@ export async function openOwnPlugin(source: string, options: SandboxOptions = {}
   requireValid(source, description.scenarios, null);
   const plugin = ownPlugin(ownName(source), description, sandbox.guest, options.keepsVariables !== true);
   requireValid(source, description.scenarios, plugin);
-  return { plugin, sandbox };
+  return { plugin: withRefusedScenarios(plugin, Object.values(description.scenarios)), sandbox };
+}
+
+/** A scenario with an invalid plan line must not run without that line. */
+function withRefusedScenarios(plugin: OwnPlugin, tests: readonly Test[]): OwnPlugin {
+  const scenarios = plugin.scenarios.map((preset, index) => {
+    const problem = index < tests.length ? testProblem(tests[index]!, plugin) : null;
+    if (problem === null) return preset;
+    const scenario = { ...preset.scenario, plan: [] };
+    return { ...preset, scenario, problem: sentence((language) => problemText(problem, language)) };
+  });
+  return { ...plugin, scenarios };
 }
 
 /** A file of tests is not trusted either, so it is evaluated in a sandbox. Rejects with a CodeError. */
@@ -85,10 +97,12 @@ export function checkOwnTests(entries: string, source = ''): Tests {
   return tests;
 }
 
+/** An invalid plan line fails only its own test, so that a file that was saved with one still loads. */
 function requireValid(source: string, tests: Tests, plugin: OwnPlugin | null): void {
   for (const [title, test] of Object.entries(tests)) {
     const problem: TestProblem | null = testProblem(test, plugin);
-    if (problem !== null) throw new SandboxError({ title, problem }, ...findPosition(source, [title, problem.quote]));
+    if (problem !== null && problem.part?.[0] !== 'plan')
+      throw new SandboxError({ title, problem }, ...findPosition(source, [title, problem.quote]));
   }
 }
 

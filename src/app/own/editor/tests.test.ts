@@ -21,14 +21,14 @@ async function editorWith(source: string): Promise<Editor> {
   return editorOf(lab);
 }
 
-const withPlan = (plan: string): string =>
+const withPlan = (plan: string, fields = ''): string =>
   `import { protocol } from 'consensus-lab';
-   export default protocol({ name: 'Mine', initialState: () => ({}), scenarios: { First: { plan: '${plan}' } } });`;
+   export default protocol({ name: 'Mine', initialState: () => ({}), scenarios: { First: { plan: '${plan}', ${fields} } } });`;
 
 test.each([
   ['const = 1', /^⟦Syntax error: /],
-  [withPlan('1s crash n9'), /^⟦In 'First', ⟦the plan line .*⟦there is no node n9/],
-  [withPlan('1s explode n1'), /^⟦In 'First', ⟦the plan line .*⟦'explode' is not an action/],
+  [withPlan('', "off: ['two']"), /^⟦In 'First', ⟦there is no rule 'two'/],
+  [withPlan('', "expect: 'leads and'"), /^⟦In 'First', ⟦the goal is not valid.*⟦/],
 ])('the reason why a file cannot be loaded is translated: %#', async (source, reason) => {
   const editor = await editorWith(source);
   await runTests(editor);

@@ -8,6 +8,7 @@ import { controllerOf } from '#app/play/stepping/controller.ts';
 import { isWorthKeeping } from '#app/play/stepping/mode.ts';
 import { appStrings } from '#app/strings/en.ts';
 import { shortName } from '#model/own-name.ts';
+import { sentenceIn, type Sentence } from '#model/sentence.ts';
 import type { Scenario } from '#model/trace.ts';
 
 /** Plays a scenario, by default the one with which its subject opens. The screen does not change until the code has loaded. */
@@ -60,11 +61,19 @@ export async function beginScenario(
     const { branch } = lab.store.getState();
     const isGuided = mayHaveGuide && (await hasGuide(lab, plugin, preset));
     if (lab.store.getState().branch !== branch) return;
-    if (!waits) lab.play();
+    if (preset.problem !== undefined) showPlanProblem(lab, preset.problem);
+    else if (!waits) lab.play();
     else await (isGuided ? (await import('#app/learn/open/guide.ts')).startGuide(lab) : startNodes(lab));
   };
   controllerOf(lab).enter();
   await (mayHaveGuide ? controllerOf(lab).whileLoading(open) : open());
+}
+
+function showPlanProblem(lab: Lab, problem: Sentence): void {
+  lab.showProblem((language) => {
+    const { problems, sentence } = appStrings[language];
+    return { kind: 'file', title: problems.plan, detail: sentence(sentenceIn(problem, language)) };
+  });
 }
 
 /** Whether the preset would replace a run of the same scenario that has something to go back to. */
