@@ -6,6 +6,7 @@
 import { openPaused } from '#app/play/scenarios/open-scenario.ts';
 import { derivedNodes } from '#app/play/start/resize.ts';
 import { controllerOf } from '#app/play/stepping/controller.ts';
+import type { ScenarioFile } from '#app/share/shared.ts';
 import { explain } from '#app/share/strings/strings.ts';
 import { withLabel } from '#base/prose.ts';
 import { LIMITS } from '#model/world.ts';
@@ -24,12 +25,19 @@ import { dialogStrings } from '#ui/run/dialogs/strings/en.ts';
 import { completeStart } from '#app/share/complete-start.ts';
 import { discardDraft } from '#ui/shared/dialog/drafts.ts';
 
-/** `given` is a plan loaded from a file. The current run stays on screen until the new one starts. */
-export function ScenarioDialog({ plan: given }: { readonly plan: string | undefined }) {
+interface ScenarioDialogProps {
+  /** A plan that was loaded from a file. */
+  readonly plan: string | undefined;
+  /** The rest of that file, if it is a scenario file. */
+  readonly file: ScenarioFile | undefined;
+}
+
+/** The current run stays on screen until the new one starts. */
+export function ScenarioDialog({ plan: given, file }: ScenarioDialogProps) {
   const lab = useLab();
   const strings = useStrings(dialogStrings).scenario;
   const language = useLabState((state) => state.language);
-  const { known, retry, protocol, typed, choose, edit, editOwn } = useTypedScenario(given);
+  const { known, retry, protocol, typed, choose, edit, editOwn } = useTypedScenario(given, file);
   const loadError = typed?.loadErrors[0];
   const wrong = loadError === undefined ? undefined : withLabel(strings.invalid, explain(loadError, language));
   const start = (editedRow: number | null): void => {
@@ -38,7 +46,10 @@ export function ScenarioDialog({ plan: given }: { readonly plan: string | undefi
     lab.openDialog(null);
     void completeStart(typed.plugin, typed.scenario)
       .then((scenario) => openPaused(lab, typed.plugin, scenario))
-      .then(() => controllerOf(lab).editStart(editedRow));
+      .then(() => {
+        if (typed.plugin === file?.plugin && file.about !== undefined) lab.run.store.setState({ about: file.about });
+        return controllerOf(lab).editStart(editedRow);
+      });
   };
   return (
     <DialogFrame
@@ -63,6 +74,7 @@ export function ScenarioDialog({ plan: given }: { readonly plan: string | undefi
             scenario={typed.scenario}
             plan={typed.draft.plan}
             edit={edit}
+            selectedLine={given !== undefined && loadError?.kind === 'bad-plan' ? loadError.line : undefined}
             wrong={loadError?.kind === 'bad-plan' ? wrong : undefined}
           />
           {typed.plugin.startModel !== undefined && (
