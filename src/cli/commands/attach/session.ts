@@ -2,11 +2,11 @@
 import { IsolationChecker } from '#app/run/checkers/isolation-checker.ts';
 import { violatesAt } from '#app/run/branch.ts';
 import { resolveLineAt } from '#app/run/reconnect.ts';
-import { withLeaderName } from '#kernel/plan.ts';
 import { readText } from '#library/input.ts';
 import { LEADER, type Choice } from '#model/choice.ts';
 import { nodesOf } from '#model/choice-nodes.ts';
-import { translatePlanLine } from '#model/plan-words.ts';
+import { withLineTime } from '#model/extra-words.ts';
+import { translatePlanLine, withCommas } from '#model/plan-words.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { parse, parsePlanned, print } from '#model/text.ts';
 import { explainRefusal } from '#model/strings/strings.ts';
@@ -147,13 +147,11 @@ export class Session {
     const impossible = whyImpossible(choice);
     if (impossible !== null) throw new BadInput(impossible);
     if (choice.type === 'request') readText(() => plugin.commands.parse(choice.command));
-    const named =
-      'keepsCuts' in choice
-        ? resolveLineAt(this.live.branch, world.seq, choice)[0]!
-        : withLeaderName(plugin.protocol, scenario, world, choice);
-    // Print and parse the choice, so that it is exactly what a saved run will contain.
-    const refusal = this.live.act(parse(print(named)));
-    if (refusal !== null) throw new BadInput(explainRefusal(refusal, LANGUAGE));
+    for (const named of resolveLineAt(this.live.branch, world.seq, choice)) {
+      // Print and parse the choice, so that it is exactly what a saved run will contain.
+      const refusal = this.live.act(parse(print(named)));
+      if (refusal !== null) throw new BadInput(explainRefusal(refusal, LANGUAGE));
+    }
   }
 
   private beginWork(phase: 'running' | 'finishing'): void {
@@ -192,8 +190,9 @@ export class Session {
 
 /** Parses a plan action, or `isolate` or `reconnect`. */
 function parseAction(text: string, nodes: readonly NodeId[]): Choice {
-  if (!/^(?:isolate|reconnect)\b/.test(text)) return parse(text);
-  return parsePlanned(translatePlanLine(`0ms ${text}`, { servers: nodes, clients: [] }))![1];
+  const cluster = { servers: nodes, clients: [] };
+  if (!/^(?:isolate|reconnect)\b/.test(text)) return parse(withCommas(text, cluster));
+  return withLineTime(null, () => parsePlanned(translatePlanLine(`0ms ${text}`, cluster))![1]);
 }
 
 /** Explains why a choice that the kernel supports cannot be applied to a real process. Returns null if it can. */

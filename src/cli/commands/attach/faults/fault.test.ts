@@ -78,6 +78,16 @@ test('a timed outage starts at the given time after the clients start', async ()
   expect(session.live.branch.moments.slice(seq + 1).map(({ world }) => world.now - begin)).toEqual([300, 500]);
 });
 
+test('an outage applies to every node that it lists, and its extra words are refused', async () => {
+  const session = await startedSession(code, '--rate', '0', '--faults', 'pause n0 n1 at 300ms for 200ms');
+  await vi.advanceTimersByTimeAsync(1_000);
+  const { seq } = session.live.world;
+  await commands(session, 'clients on');
+  await vi.advanceTimersByTimeAsync(1_000);
+  expect(choicesAfter(session, seq)).toEqual(['pause n0', 'pause n1', 'resume n0', 'resume n1']);
+  expect(() => parseFaults('crash n0 for 2s at 1s', session.live.branch.scenario)).toThrow('“crash n0 at 1s for 2s”');
+});
+
 test.each(['delay n0>n1 tell#1', 'drop n0>n1 tell#0', 'drop n0>n1 tell#1 until tell#2', 'crash n1', 'explode'])(
   '"%s" is refused',
   async (line) => {

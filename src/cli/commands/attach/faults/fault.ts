@@ -5,8 +5,10 @@
 import { readText } from '#library/input.ts';
 import { nodesOf } from '#model/choice-nodes.ts';
 import type { ChoiceOf } from '#model/choice.ts';
+import { ExtraWordsError } from '#model/extra-words.ts';
 import type { LinkId } from '#model/ids.ts';
 import type { Millis } from '#model/protocol.ts';
+import { withCommas } from '#model/plan-words.ts';
 import { parse, parseMillis, print } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';
 import { endsOf } from '#model/world.ts';
@@ -85,7 +87,7 @@ const OUTAGE = new RegExp(String.raw`^((?:crash|pause|partition|cut) .+) at (?:$
 /** Returns null if the text is not a fault. Throws BadInput if it is one but names an unknown node. */
 export function parseFault(text: string, { servers, clients }: Scenario): Fault | null {
   const line = text.trim().replace(/\s+/g, ' ');
-  const fault = readText(() => messageFault(line) ?? outage(line), line);
+  const fault = readText(() => messageFault(line) ?? outage(line, { servers, clients }), line);
   if (fault === null) return null;
   const known = [...servers, ...clients];
   const named = [...('on' in fault ? endsOf(fault.on.link) : []), ...('outage' in fault ? nodesOf(fault.outage) : [])];
@@ -109,11 +111,25 @@ function messageFault(line: string): Fault | null {
   return { kind: kind as 'drop' | 'duplicate', on };
 }
 
-function outage(line: string): Fault | null {
+function outage(line: string, nodes: Pick<Scenario, 'servers' | 'clients'>): Fault | null {
   const match = OUTAGE.exec(line);
   if (match === null) return null;
   const [, choice = '', link = '', type = '', count, at, lasts] = match;
-  const common = { outage: parse(choice) as Outage, lasts: lasts === undefined ? null : parseMillis(lasts) };
+  const common = {
+    outage: parseOutage(withCommas(choice, nodes), line.slice(choice.length)),
+    lasts: lasts === undefined ? null : parseMillis(lasts),
+  };
   if (at !== undefined) return { kind: 'timed', at: parseMillis(at), ...common };
   return { kind: 'outage', on: nameOf(link, type, count), ...common };
+}
+
+/** `trigger` is the rest of the line, which the corrected line in an error keeps. */
+function parseOutage(text: string, trigger: string): Outage {
+  try {
+    return parse(text) as Outage;
+  } catch (error) {
+    if (!(error instanceof ExtraWordsError)) throw error;
+    const duration = /^for \S+$/.test(error.extra) && !trigger.includes(' for ') ? ` ${error.extra}` : '';
+    throw new ExtraWordsError(error.action + trigger + duration, error.extra);
+  }
 }

@@ -111,10 +111,12 @@ export class Injector {
 
   /** Returns false if the run refuses the choice. */
   private apply(fault: Fault, choice: Choice): boolean {
-    if (this.live.act(choice) !== null) return false;
+    const choices = 'node' in choice ? choice.node.split(',').map((node) => ({ ...choice, node })) : [choice];
+    const applied = choices.filter((one) => this.live.act(one) === null);
+    if (applied.length === 0) return false;
     this.injected.push(fault);
     if ('outage' in fault && fault.lasts !== null)
-      void this.live.wait(fault.lasts).then(() => this.live.act(repairOf(fault.outage)));
+      void this.live.wait(fault.lasts).then(() => applied.map((one) => this.live.act(repairOf(one as Outage))));
     return true;
   }
 }
