@@ -8,6 +8,7 @@ import { conditionsOf, parseGoal } from '#checks/goals/syntax/parse.ts';
 import { withUncorrected } from '#model/corrections.ts';
 import { printPlan } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';
+import { followingTimeouts } from '#model/typed-settings.ts';
 import type { Exercise } from './exercise.ts';
 import { playOn } from './play-on.ts';
 
@@ -52,7 +53,10 @@ export function withNodesOf({ start }: Exercise, given: Scenario, attempt: Scena
 export function scenarioChange(exercise: Exercise, scenario: Scenario): StartChange | null {
   const { plugin } = exercise.start;
   const given = withNodesOf(exercise, givenScenario(exercise, scenario), scenario);
-  const free = changeableNames(exercise);
+  const named = changeableNames(exercise);
+  const chosen = Object.fromEntries(Object.entries(scenario.config).filter(([key]) => named.includes(key)));
+  const followers = Object.entries(followingTimeouts(plugin.protocol.settings, given.config, chosen));
+  const free = [...named, ...followers.filter(([key, value]) => scenario.config[key] === value).map(([key]) => key)];
   const fixed = (one: Scenario): Scenario => ({
     ...one,
     off: one.off.filter((rule) => !free.includes(rule)),
