@@ -131,7 +131,7 @@ function Pasted() {
           onChange={({ target }) => enterKeys(target.value)}
         />
       </label>
-      <small id={hint}>{strings.privacy}</small>
+      <span id={hint}>{strings.privacy}</span>
       {count > PLAN_LIMITS.keys && <small role="alert">{strings.tooMany(PLAN_LIMITS.keys)}</small>}
     </div>
   );
