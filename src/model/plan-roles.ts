@@ -1,10 +1,8 @@
 /** The nodes that a plan line leaves open: its roles, which stand for different nodes, and a routed request's client. */
 import { renameNodes } from './choice-nodes.ts';
 import { FIRST, LEADER, parseAlias, type Choice } from './choice.ts';
-import { PlanSyntaxError } from './plan-syntax-error.ts';
 import type { NodeId } from './protocol.ts';
-import { print } from './text.ts';
-import { endsOf, linkId } from './world.ts';
+import { endsOf } from './world.ts';
 
 /** Whether several nodes can have this role at once, and the line leaves open which one it means. */
 export function isOpenRole(id: NodeId): boolean {
@@ -20,17 +18,6 @@ export function repeatedNames(choice: Choice): readonly NodeId[] {
   if ('node' in choice) return repeatsIn(choice.node.split(','));
   if (!('links' in choice) || 'keepsCuts' in choice) return [];
   return [...choice.links.flatMap((link) => repeatsIn(endsOf(link))), ...repeatsIn(choice.links).flatMap(endsOf)];
-}
-
-/** Throws if the line needs two leaders. */
-export function requireOneLeader(choice: Choice): void {
-  const leader = repeatedNames(choice).find((id) => id.split(':')[0] === LEADER);
-  if (leader === undefined || ('links' in choice && !choice.links.includes(linkId(leader, leader)))) return;
-  const line = print(choice);
-  const second = line.lastIndexOf(leader);
-  throw new PlanSyntaxError((text) =>
-    text.oneLeader(line.slice(0, second) + line.slice(second).replace(LEADER, 'follower')),
-  );
 }
 
 /** Whether a role in this line may mean another node than the first one that has it. */
