@@ -102,6 +102,22 @@ test('changing a setting is an action too', async () => {
   expect([hasOldCode(lab), lab.trace().scenario.config['heartbeat']]).toEqual([false, 40]);
 });
 
+test.each(['stickiness-across-terms', 'vote-once'])(
+  'switching %s in a run of format 1 does what the switch shows, and adds the later rules',
+  async (rule) => {
+    const lab = await openFile({ consensusLab: 1 });
+    const wasOff = lab.trace().scenario.off.includes(rule);
+    await changeRun(lab, ({ off }) => ({ off: off.includes(rule) ? off.filter((id) => id !== rule) : [...off, rule] }));
+    expect([hasOldCode(lab), lab.trace().scenario.off]).toEqual([false, wasOff ? [] : [rule]]);
+  },
+);
+
+test('switching all rules on in a run of format 1 takes effect', async () => {
+  const lab = await openFile({ consensusLab: 1 });
+  await changeRun(lab, { off: [] });
+  expect(lab.trace().scenario.off).toEqual([]);
+});
+
 test.each([
   ['a correction', { consensusLab: 12, uncorrected: ['count-voters-once'] }],
   ['a message that is still to come', { plan: [...RECORDING.plan, '9s drop n1>n2#40'] }],
