@@ -44,7 +44,7 @@ export function recordingIn(opened: Whole): Recording | undefined {
 }
 
 /** The scenario from which a new run starts. Throws BadInput. */
-export function scenarioForNewRun({ plugin, shared }: Recording): Scenario {
+export function scenarioForNewRun({ plugin, shared }: Whole): Scenario {
   if (plugin.protocol.attached !== undefined) throw new BadInput(cli.recording.onlyReplays);
   const { scenario, loadErrors } = withCurrentCodeAndMeanings(plugin, shared.trace.scenario);
   throwFirstLoadError(loadErrors);

@@ -1,5 +1,6 @@
 /** Turns the flags into the runs to measure. */
 import { decodeLink } from '#app/share/codec.ts';
+import { originalFormat } from '#app/share/format.ts';
 import { startProblem } from '#app/share/start-problem.ts';
 import { repeatableActions } from '#app/tool-pages/load/load-link.ts';
 import { canonical } from '#base/fingerprint.ts';
@@ -10,6 +11,7 @@ import { scenarioOf } from '#cli/commands/run.ts';
 import { warnOfCorrectedRun } from '#cli/diagnosis.ts';
 import { warnOfIgnoredFlags } from '#cli/ignored-flags.ts';
 import { isLink, openScenario, requireLoaded, warnOfOldFormat, warnOfUnreadParts } from '#cli/input.ts';
+import { scenarioForNewRun } from '#cli/recording.ts';
 import { measureEnglish as strings } from '#cli/strings/en-measure.ts';
 import { cli, LANGUAGE } from '#cli/strings/strings.ts';
 import {
@@ -62,14 +64,20 @@ export async function startOf(
     query === null
       ? await openScenario(context, typed)
       : requireLoaded(typed, await decodeLink(context.plugins, `#${query}`, Number.MAX_SAFE_INTEGER));
-  const { scenario, script } = opened.shared.trace;
+  const { scenario: saved, script, length } = opened.shared.trace;
   const { name } = plugin.protocol;
-  if (scenario.protocol !== name)
+  if (saved.protocol !== name)
     throw new BadInput(
-      cli.wrong.otherProtocol(query === null ? typed : cli.wrong.theLink, shortName(scenario.protocol), name),
+      cli.wrong.otherProtocol(query === null ? typed : cli.wrong.theLink, shortName(saved.protocol), name),
     );
   warnOfOldFormat(context, opened);
-  warnOfCorrectedRun(context, opened, scenario, DEFAULT_DURATION_MS);
+  // Measuring a recording makes a new run, but the link to a moment of a load test belongs to that test.
+  const isRecording = length > 0 && query?.has('for') !== true;
+  const scenario = isRecording ? scenarioForNewRun(opened) : saved;
+  const formerCode = isRecording
+    ? { format: originalFormat(plugin, saved), scenario: saved, current: scenario }
+    : opened.formerCode;
+  warnOfCorrectedRun(context, { plugin, formerCode }, scenario, DEFAULT_DURATION_MS);
   if (query !== null) warnOfUnreadParts(context, typed, opened);
   const actions = repeatableActions(script);
   if (actions.length < script.length) context.warn(strings.stepsIgnored(script.length - actions.length));
