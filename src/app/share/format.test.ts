@@ -1,7 +1,6 @@
 /** A fix is a rule or setting added in a later format. New runs have it, and saved runs replay without it. */
 import { describe, expect, test } from 'vitest';
 import type { ProtocolPlugin } from '#model/plugin.ts';
-import { traceUntil } from '#model/trace.ts';
 import { gossipPlugin, gossipSource } from '#testing/gossip-plugin.ts';
 import { runManually, shared } from '#testing/shared-gossip.ts';
 import { decodeLink, encodeLink } from './codec.ts';

@@ -6,7 +6,6 @@ import { loadVoice } from '#app/narration/rounds/voice.ts';
 import { isNews } from '#app/play/stepping/headlines.ts';
 import { countWrites, trafficChoices } from '#app/play/stepping/traffic.ts';
 import { extend, firstBranch, upcoming, type Branch } from '#app/run/branch.ts';
-import { assemble } from '#app/share/scenario.ts';
 import { items } from '#base/sequence.ts';
 import { apply } from '#kernel/kernel.ts';
 import { leaderOf } from '#kernel/plan.ts';
