@@ -23,5 +23,5 @@ test.each(['fuzz', 'explore'])('the link of %s', async (command) => {
 });
 
 test('the library’s link to a trace', async () => {
-  await expectChecksum(await link((await run('raft', { until: 500 })).trace));
+  await expectChecksum(await link(run('raft', { until: 500 }).trace));
 });
