@@ -112,6 +112,11 @@ test('a line that was added after the end of a recording runs too', { tags: 'slo
   expect(err).toContain('has been edited');
 });
 
+test('a new run goes on for 5 s after the last action', { tags: 'slow' }, async () => {
+  const { out } = await call('run run.json', edited(CRASHED, { script: ['5 12000ms crash n1'] }));
+  expect(Number(/events in (\d+) ms/.exec(out)![1])).toBeGreaterThan(16_500);
+});
+
 test('a recording that was saved before the end of its plan replays', async () => {
   const text = writeFile(raft, record(raft, { servers: 3, plan: ['5s crash n1'] }, []));
   expect(await call('run run.json --save -', text)).toMatchObject({ out: text });

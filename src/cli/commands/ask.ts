@@ -12,7 +12,9 @@ import { hideFlags, JSON_FLAG, type FlagValues } from '#cli/flags.ts';
 import { openScenario, warnOfOldFormat, type Whole } from '#cli/input.ts';
 import { playScenario } from '#cli/presets.ts';
 import { cli, LANGUAGE } from '#cli/strings/strings.ts';
-import { isFileOrLink, SETUP_FLAGS, setUpRun } from './run.ts';
+import { isFileOrLink } from '#cli/run-base.ts';
+import { SETUP_FLAGS } from '#cli/run-flags.ts';
+import { setUpRun } from './run.ts';
 
 export const ask = defineCommand({
   name: 'ask',

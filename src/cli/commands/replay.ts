@@ -18,7 +18,7 @@ import { linkInWebPage } from '#app/share/web-page.ts';
 import { checkOutputs } from '#cli/outputs.ts';
 import { checkPageFlags, PAGE_FLAGS } from '#cli/web-page-flags.ts';
 import { warnOfLabBug, warnOfTimeouts, warnOfUnworkableSettings } from '#cli/diagnosis.ts';
-import { ROUNDS_FLAG } from './run.ts';
+import { ROUNDS_FLAG } from '#cli/run-flags.ts';
 
 export const replay = defineCommand({
   name: 'replay',

@@ -13,17 +13,9 @@ import { rulesIn, settingsIn } from '#cli/arguments.ts';
 import { BadInput, pluginOf, type Context } from '#cli/command.ts';
 import { hideFlags, JSON_FLAG, OFF_FLAG, ON_FLAG, SET_FLAG, type FlagTable, type FlagValues } from '#cli/flags.ts';
 import { requireLoaded, isLink, openRun, openScenario, textOf, type Whole, sourcesOfRuns } from '#cli/input.ts';
-import {
-  baseForNewRun,
-  baseOf,
-  CLUSTER_FLAGS,
-  defaultEndOf,
-  isFileOrLink,
-  isOpenEnded,
-  NETWORK_FLAGS,
-  RUN_FLAGS,
-  scenarioOf,
-} from '#cli/commands/run.ts';
+import { defaultEndOf, isOpenEnded, scenarioOf } from '#cli/commands/run.ts';
+import { baseForNewRun, baseOf, isFileOrLink } from '#cli/run-base.ts';
+import { CLUSTER_FLAGS, NETWORK_FLAGS, RUN_FLAGS } from '#cli/run-flags.ts';
 import { isCodeFile } from '#cli/own-file.ts';
 import { findNarratedEnd } from '#cli/conclusion.ts';
 import { warnOfCorrectedRun, warnOfPlan } from '#cli/diagnosis.ts';

@@ -1,5 +1,5 @@
 /** The flags of `store`. */
-import { CLUSTER_FLAGS, NETWORK_FLAGS } from '#cli/commands/run.ts';
+import { CLUSTER_FLAGS, NETWORK_FLAGS } from '#cli/run-flags.ts';
 import { JSON_FLAG, type FlagTable, type FlagValues } from '#cli/flags.ts';
 import { PLAN_VALUE } from '#cli/inline-plan.ts';
 import { MEASURE_FLAGS as SHARED } from '#cli/measure/flags.ts';
