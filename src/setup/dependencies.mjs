@@ -48,13 +48,7 @@ export function ensureDependencies() {
 /** @param {Record<string, LockedPackage>} wanted */
 function findInstallationProblem(wanted) {
   const recorded = lockedPackages('node_modules/.package-lock.json');
-  // Like npm, this reads the version of a package that the record lacks from the package itself.
-  const unrecorded = Object.entries(wanted).filter(
-    ([path, { version }]) => recorded?.[path] === undefined && readJson(`${path}/package.json`)?.version === version,
-  );
-  const present = [...unrecorded, ...Object.entries(recorded ?? {})].filter(([path]) =>
-    existsSync(`${root}/${path}/package.json`),
-  );
+  const present = Object.entries(recorded ?? {}).filter(([path]) => existsSync(`${root}/${path}/package.json`));
   const why = difference(wanted, recorded && Object.fromEntries(present));
   if (why !== null) return why;
   const damaged = findDamagedFile(`${root}/node_modules`);
@@ -82,12 +76,8 @@ function currentPlatform() {
 
 /** @returns {Record<string, LockedPackage> | null} */
 function lockedPackages(/** @type {string} */ file) {
-  return readJson(file)?.packages ?? null;
-}
-
-function readJson(/** @type {string} */ file) {
   try {
-    return JSON.parse(readFileSync(`${root}/${file}`, 'utf8'));
+    return JSON.parse(readFileSync(`${root}/${file}`, 'utf8')).packages;
   } catch {
     return null;
   }

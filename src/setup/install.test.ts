@@ -3,7 +3,7 @@
  * @module-tag slow
  */
 import { execFileSync } from 'node:child_process';
-import { cpSync, mkdirSync, readFileSync, renameSync, rmSync, symlinkSync, truncateSync, writeFileSync } from 'node:fs';
+import { cpSync, readFileSync, renameSync, rmSync, symlinkSync, truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { createProject, start } from '#testing/fake-project.ts';
@@ -54,22 +54,6 @@ describe.skipIf(process.platform === 'win32')('dependencies (skipped on Windows)
     expect(await start(INSTALL, {}, folder).ended).toMatchObject({ code: 0, errors: expect.stringContaining(path) });
     expect(await start(INSTALL, {}, folder).ended).toMatchObject({ code: 0, errors: '' });
   });
-
-  test.each([
-    ['2.0.0', ''],
-    ['1.0.0', expect.stringContaining('node_modules/new is missing')],
-  ])(
-    'a package in version %s that npm has not recorded counts only if that is the locked one',
-    async (version, errors) => {
-      const folder = createFreshClone();
-      await start(INSTALL, {}, folder).ended;
-      const packages = { 'node_modules/vite': {}, 'node_modules/new': { version: '2.0.0' } };
-      writeFileSync(join(folder, 'package-lock.json'), JSON.stringify({ packages }));
-      mkdirSync(join(folder, 'node_modules/new'));
-      writeFileSync(join(folder, 'node_modules/new/package.json'), JSON.stringify({ version }));
-      expect(await start(INSTALL, {}, folder).ended).toMatchObject({ errors });
-    },
-  );
 
   test('a package that npm silently leaves out is reported', async () => {
     const folder = createFreshClone();
