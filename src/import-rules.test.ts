@@ -144,6 +144,11 @@ const lintBreaches: readonly [path: string, text: string, rule: string][] = [
   ]),
   ['app/relative.ts', "import './feature/own.ts';", 'no-restricted-imports'],
   ['app/run/later.ts', "export const b = () => import('#app/feature/own.ts');", 'no-restricted-imports'],
+  ...['', 'share/', 'narration/', 'screen/', 'feature/'].map((folder): [string, string, string] => [
+    `app/${folder}simulates.ts`,
+    "export { apply } from '#kernel/kernel.ts';",
+    'no-restricted-imports',
+  ]),
   ['app/worker.ts', "export const b = new Worker('b.js');", 'no-restricted-globals'],
   ['ui/run/later.ts', "export const b = () => import('#ui/pages/own.ts');", 'no-restricted-imports'],
   ['ui/run/type-only.ts', "export type { a } from '#ui/root/own.ts';", 'no-restricted-imports'],

@@ -18,6 +18,41 @@ export function yieldToEventLoop(): Promise<void> {
   });
 }
 
+/** How long to work before yielding, in real ms. A frame lasts 16 ms. */
+const SLICE_MS = 12;
+
+/**
+ * Runs a generator in slices, so that the thread stays responsive. The first slice runs synchronously. If the signal is
+ * aborted, the work is abandoned and the result is null.
+ */
+export function inSlices<T>(work: Iterator<unknown, T>): Promise<T>;
+export function inSlices<T>(work: Iterator<unknown, T>, signal: AbortSignal): Promise<T | null>;
+export async function inSlices<T>(work: Iterator<unknown, T>, signal?: AbortSignal): Promise<T | null> {
+  const pause = slices();
+  while (signal?.aborted !== true) {
+    const next = work.next();
+    if (next.done === true) return next.value;
+    const paused = pause();
+    if (paused !== undefined) await paused;
+  }
+  return null;
+}
+
+/**
+ * The clock behind `inSlices`, for work that is itself asynchronous. Await the returned function after each step. It
+ * returns a promise only if the slice is used up, and calls `onPause` first.
+ */
+export function slices(sliceMs: number = SLICE_MS): (onPause?: () => void) => Promise<void> | undefined {
+  let deadline = performance.now() + sliceMs;
+  return (onPause) => {
+    if (performance.now() < deadline) return undefined;
+    onPause?.();
+    return yieldToEventLoop().then(() => {
+      deadline = performance.now() + sliceMs;
+    });
+  };
+}
+
 export class Pausable {
   private paused = false;
   private wake: (() => void) | null = null;

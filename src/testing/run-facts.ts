@@ -1,6 +1,6 @@
 /** Queries on a run, for tests that check a text against it. */
 import { cutAfter, type Branch } from '#app/run/branch.ts';
-import { playOn } from '#app/learn/exercises/play-on.ts';
+import { playOn } from '#app/run/simulate.ts';
 import { items } from '#base/sequence.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
 

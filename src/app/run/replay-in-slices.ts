@@ -1,5 +1,5 @@
 /** Replays a shared run in slices, so that a long one shows progress and never blocks the page. */
-import { yieldToEventLoop } from '#hosts/event-loop.ts';
+import { slices } from '#hosts/event-loop.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Millis } from '#model/protocol.ts';
 import { extend, firstBranch, type Branch } from './branch.ts';
@@ -25,7 +25,7 @@ export async function replayInSlices(
   const { scenario, length } = shared.trace;
   const branch = firstBranch(plugin, scenario, shared.origin);
   const run = replaying(plugin, shared);
-  let deadline = performance.now() + SLICE_MS;
+  const pause = slices(SLICE_MS);
   for (let next = run.next(); ; next = run.next()) {
     if (next.done === true) {
       return { branch: { ...branch, script: [...next.value.trace.script] }, loadError: next.value.loadError };
@@ -40,9 +40,6 @@ export async function replayInSlices(
       const script = shared.trace.script.filter(([after]) => after < seq);
       return { branch: { ...branch, script }, loadError: { kind: 'stores-too-much', seq, megabytes: MAX_STORED_MB } };
     }
-    if (performance.now() < deadline) continue;
-    progress(seq / Math.max(1, length));
-    await yieldToEventLoop();
-    deadline = performance.now() + SLICE_MS;
+    await pause(() => progress(seq / Math.max(1, length)));
   }
 }

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { cutAfter, firstBranch, latestAt } from '#app/run/branch.ts';
-import { playManually, playOn } from '#app/learn/exercises/play-on.ts';
+import { playOn } from '#app/run/simulate.ts';
+import { playManually } from '#testing/play-manually.ts';
 import { parsePlan } from '#model/text.ts';
 import { plugins } from '#protocols/index.ts';
 import { servers } from '#protocols/shared/kit/scenarios/scenario-spec.ts';

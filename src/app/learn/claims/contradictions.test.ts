@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { firstBranch } from '#app/run/branch.ts';
-import { playOn } from '#app/learn/exercises/play-on.ts';
+import { playOn } from '#app/run/simulate.ts';
 import { presetNamed } from '#model/scenario-preset.ts';
 import type { Scenario } from '#model/trace.ts';
 import { plugins } from '#protocols/index.ts';

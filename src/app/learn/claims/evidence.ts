@@ -1,6 +1,6 @@
 /** Builds what a myth card opens: a run up to the relevant event, or a plan for the placement tool. */
 import { firstBranch, type Branch } from '#app/run/branch.ts';
-import { playOn } from '#app/learn/exercises/play-on.ts';
+import { playOn } from '#app/run/simulate.ts';
 import { firstEvent } from '#app/run/first-event.ts';
 import { EXAMPLES } from '#app/tool-pages/placement/examples.ts';
 import { assert } from '#base/assert.ts';

@@ -14,7 +14,8 @@ import { watchAttempt } from './attempt.ts';
 import { CHALLENGES } from './challenges.ts';
 import { lastSeq } from './exercise.ts';
 import { challengeNamed } from './link.ts';
-import { playManually, playOn } from './play-on.ts';
+import { playOn } from '#app/run/simulate.ts';
+import { playManually } from '#testing/play-manually.ts';
 
 async function attempt(id: string, lines: readonly string[], until = 4_000) {
   const exercise = await challengeNamed(plugins, id, 'en');

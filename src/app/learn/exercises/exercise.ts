@@ -13,7 +13,7 @@ import type { Millis } from '#model/protocol.ts';
 import { traceUntil, type Trace } from '#model/trace.ts';
 import { LIMITS } from '#model/world.ts';
 import type { Challenge } from './challenges.ts';
-import { playOn } from './play-on.ts';
+import { playOn } from '#app/run/simulate.ts';
 
 export interface Option {
   readonly say: string;

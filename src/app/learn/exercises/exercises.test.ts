@@ -14,7 +14,8 @@ import { BLANK_FORM, BLANK_OPTION } from '#app/learn/open/exercise-draft.ts';
 import { explore } from '#ui/root/narration/exercise-buttons.ts';
 import { lastSeq, type ExerciseForm } from './exercise.ts';
 import { challengeNamed, encodeExercise } from './link.ts';
-import { playManually, playOn } from './play-on.ts';
+import { playOn } from '#app/run/simulate.ts';
+import { playManually } from '#testing/play-manually.ts';
 
 const frames: FrameRequestCallback[] = [];
 vi.stubGlobal('requestAnimationFrame', (frame: FrameRequestCallback) => frames.push(frame));

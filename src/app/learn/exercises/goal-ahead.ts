@@ -6,7 +6,7 @@ import type { Millis } from '#model/protocol.ts';
 import { LIMITS, type Moment } from '#model/world.ts';
 import { watchAttempt } from './attempt.ts';
 import { HORIZON, lastSeq, type Exercise } from './exercise.ts';
-import { playOn } from './play-on.ts';
+import { playOn } from '#app/run/simulate.ts';
 
 /** The number of events that are simulated between two checks of the goal. */
 const BATCH_EVENTS = 100;

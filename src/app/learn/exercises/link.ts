@@ -21,7 +21,7 @@ import { repairLink } from '#app/share/link-repair.ts';
 import { CHALLENGES } from './challenges.ts';
 import { checkForm, isBlank } from './check-form.ts';
 import { FORM_LIMITS, lastSeq, traceOf, type Exercise, type ExerciseForm } from './exercise.ts';
-import { playOn } from './play-on.ts';
+import { playOn } from '#app/run/simulate.ts';
 import { exerciseStrings } from './strings/en.ts';
 
 const FORMAT = 1;

@@ -7,7 +7,7 @@ import raft from '#protocols/raft/index.ts';
 import { sweep } from '#testing/sweep.ts';
 import { reachedUntouched } from './exercise.ts';
 import { listOutcomes } from './outcomes.ts';
-import { playOn } from './play-on.ts';
+import { playOn } from '#app/run/simulate.ts';
 
 test('the list has right and wrong results of a read, and nothing that is already true', { tags: 'slow' }, () => {
   const start = playOn(firstBranch(raft, presetNamed(raft, 'stale-read')!.scenario), 0);

@@ -10,7 +10,7 @@ import { printPlan } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';
 import { followingTimeouts } from '#model/typed-settings.ts';
 import type { Exercise } from './exercise.ts';
-import { playOn } from './play-on.ts';
+import { playOn } from '#app/run/simulate.ts';
 
 /** `cluster` covers the protocol, nodes, seed, network and disks. `past` covers events before the student took over. */
 export type StartChange = 'cluster' | 'rules' | 'settings' | 'plan' | 'past';

@@ -12,8 +12,8 @@ import { translateDisplay, translatorBetween } from './translate-captions.ts';
 import { GuideSnapshots, type GuideSnapshot } from './guide-snapshots.ts';
 import { INITIAL_PROGRESS, INITIAL_STATE } from './guide-state.ts';
 import type { GuideDisplay, GuideOptions, GuideState } from './guide-state.ts';
-import { workInSlices } from './in-slices.ts';
-import { lookAhead, type Arrival } from './look-ahead.ts';
+import { inSlices } from '#hosts/event-loop.ts';
+import { lookAhead, type Arrival, type Forecast } from './look-ahead.ts';
 import { withNames } from './names.ts';
 import { STOP_TIMEOUT_MS } from './pace.ts';
 import type { GuidedTrace } from './perform.ts';
@@ -28,7 +28,7 @@ export abstract class GuideBase {
   /** The remaining stops, or null while they are being computed. */
   protected ahead: readonly Arrival[] | null = null;
   /** The look-ahead in progress, if any. */
-  private looking: { readonly waiting: (() => void)[] } | null = null;
+  private looking: { readonly stop: AbortController; readonly waiting: (() => void)[] } | null = null;
   /** True while the guide itself changes the run. Read-only for callers. */
   acting = false;
   /** The number of manual choices that the guide knows about. Any others were made by the user. */
@@ -66,6 +66,7 @@ export abstract class GuideBase {
   }
 
   protected stopLooking(): void {
+    this.looking?.stop.abort();
     this.looking?.waiting.forEach((resolve) => resolve());
     this.looking = null;
     this.ahead = null;
@@ -144,19 +145,20 @@ export abstract class GuideBase {
     const [detour] = this.actionsBetween(cursor, Infinity);
     const scripted = detour === undefined ? branch : cutAfter(branch, detour[0]);
     const looking = lookAhead(scripted, from ?? cursor, { stops: this.series, next, question }, until);
-    const look = { waiting: [] };
+    const stop = new AbortController();
     this.stopLooking();
-    this.looking = look;
-    workInSlices(
-      looking,
-      () => look === this.looking,
-      ({ arrivals, answer }) => {
-        this.stopLooking();
-        this.ahead = arrivals;
-        this.progress = { ...this.progress, truth: truth ?? answer };
-        then();
-      },
-    );
+    this.looking = { stop, waiting: [] };
+    const finish = ({ arrivals, answer }: Forecast): void => {
+      this.stopLooking();
+      this.ahead = arrivals;
+      this.progress = { ...this.progress, truth: truth ?? answer };
+      then();
+    };
+    // Finishing is part of the work, so that a short look ends before this method returns.
+    function* work(): Generator<undefined, void> {
+      finish(yield* looking);
+    }
+    void inSlices(work(), stop.signal);
   }
 
   /** Runs one of the guide's own actions, so that it is not mistaken for a user action. */

@@ -1,7 +1,6 @@
 /** Simulates a copy of the run to find when a guide's next stops occur. */
 import { goalTest, type GoalTest } from '#checks/goals/goals.ts';
-import { apply } from '#kernel/kernel.ts';
-import { clockScheduler } from '#kernel/schedule.ts';
+import { simulate } from '#app/run/simulate.ts';
 import type { Option, Question, Stop } from '#model/guide.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
 import { cutAfter, extend, type Branch } from '#app/run/branch.ts';
@@ -41,7 +40,7 @@ export function* lookAhead(
   const arrivals: Arrival[] = [];
   let answer: Forecast['answer'] = null;
   let [wanted, was] = [next, branch.moments[cursor]!.world];
-  for (const [run, seq] of living(branch, cursor)) {
+  for (const [run, seq] of eventsAfter(branch, cursor)) {
     const moment = run.moments[seq]!;
     const { now } = moment.world;
     if (now > until || wanted >= stops.length) break;
@@ -70,16 +69,12 @@ function optionTest({ comes, between: [from, to] = [0, Infinity] }: Option): Goa
 }
 
 /** Yields the moments after `cursor`: first the known ones, then newly simulated ones. */
-function* living(branch: Branch, cursor: number): Generator<readonly [Branch, seq: number]> {
-  const { scenario, plugin, moments } = branch;
+function* eventsAfter(branch: Branch, cursor: number): Generator<readonly [Branch, seq: number]> {
+  const { moments } = branch;
   for (let seq = cursor + 1; seq < moments.length; seq += 1) yield [branch, seq];
   const copy = cutAfter(branch, moments.length - 1);
-  const scheduler = clockScheduler(scenario);
-  for (;;) {
-    const { world } = copy.moments.at(-1)!;
-    const next = scheduler(world);
-    if (next === null) return;
-    extend(copy, apply(plugin.protocol, scenario, world, next[1], next[0]));
+  for (const moment of simulate(copy, copy.moments.at(-1)!.world)) {
+    extend(copy, moment);
     yield [copy, copy.moments.length - 1];
   }
 }

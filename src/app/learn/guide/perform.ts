@@ -6,7 +6,7 @@ import { linkId } from '#model/world.ts';
 import { momentOf } from '#app/state.ts';
 import type { Lab } from '#app/lab.ts';
 import { bootNodes } from '#app/run/boot-nodes.ts';
-import { resultInSlices } from './in-slices.ts';
+import { inSlices } from '#hosts/event-loop.ts';
 import { playPermitted } from './plain-run.ts';
 import { isVariation, varied } from './variation.ts';
 
@@ -27,7 +27,7 @@ export async function performAction(lab: Lab, does: string, { trace, until }: Gu
   const { plugin, scenarioId } = lab.store.getState();
   const scenario = varied(trace.scenario, does);
   const played =
-    trace.script.length === 0 ? null : await resultInSlices(playPermitted(plugin, { ...trace, scenario }, until));
+    trace.script.length === 0 ? null : await inSlices(playPermitted(plugin, { ...trace, scenario }, until));
   const again: Trace = {
     version: 1,
     scenario,

@@ -18,7 +18,7 @@ import { findPoint } from '#app/narration/rounds/point.ts';
 import { Reading } from '#app/narration/rounds/reading.ts';
 import { loadVoice, type Voice } from '#app/narration/rounds/voice.ts';
 import type { Round } from '#model/story.ts';
-import { resultInSlices } from './in-slices.ts';
+import { inSlices } from '#hosts/event-loop.ts';
 import { goalOf, shortened } from './plain-moments.ts';
 import { playGuidedRun, playWithRule, guidedRun, type GuidedRun } from './plain-run.ts';
 import { firstDifference, type Difference } from './rule-difference.ts';
@@ -61,8 +61,8 @@ function opening({ protocol, strings }: ProtocolPlugin, { id }: ScenarioPreset, 
 }
 
 async function generate(guided: GuidedRun, language: Language, frame: Frame): Promise<Guide> {
-  const branch = await resultInSlices(playGuidedRun(guided));
-  return resultInSlices(guiding(guided, branch, await loadVoice(branch.plugin, branch.scenario, language), frame));
+  const branch = await inSlices(playGuidedRun(guided));
+  return inSlices(guiding(guided, branch, await loadVoice(branch.plugin, branch.scenario, language), frame));
 }
 
 function* guiding(

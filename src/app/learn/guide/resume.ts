@@ -5,7 +5,7 @@ import type { Scenario, Trace } from '#model/trace.ts';
 import type { RunState } from '#app/state.ts';
 import { begunActions } from './attempt.ts';
 import { INITIAL_PROGRESS, EMPTY_DISPLAY, type GuideOptions, type Progress, type GuideDisplay } from './guide-state.ts';
-import { resultInSlices } from './in-slices.ts';
+import { inSlices } from '#hosts/event-loop.ts';
 import { lookAhead, type Forecast } from './look-ahead.ts';
 import type { GuideSnapshot } from './guide-snapshots.ts';
 import { withNames } from './names.ts';
@@ -142,5 +142,5 @@ function markAt({ branch }: Here, seq: number): Pick<GuideSnapshot, 'moment' | '
 function ahead(guide: Guide, { branch }: Here, from: number, { task, on }: Progress, until: Millis): Promise<Forecast> {
   const stops = stopsOf(guide, task, on);
   const question = task < 0 ? (guide.question ?? null) : null;
-  return resultInSlices(lookAhead(branch, from, { stops, next: 0, question }, until));
+  return inSlices(lookAhead(branch, from, { stops, next: 0, question }, until));
 }

@@ -1,15 +1,15 @@
 /** Plays a whole guide without a screen, solving each task with its own solution. */
-import { apply } from '#kernel/kernel.ts';
+import { playAction, playEvent, playOn } from '#app/run/simulate.ts';
+import { runToEnd } from '#base/run-to-end.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
 import { nodesOf } from '#model/choice-nodes.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { ScenarioPreset } from '#model/scenario-preset.ts';
 import type { Guide, Question, Stop, Task } from '#model/guide.ts';
-import type { Choice } from '#model/choice.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
 import { parse } from '#model/text.ts';
 import type { Trace } from '#model/trace.ts';
-import { cutAfter, extend, firstBranch, type Branch } from '#app/run/branch.ts';
+import { cutAfter, firstBranch, type Branch } from '#app/run/branch.ts';
 import { lookAhead, type Forecast } from './look-ahead.ts';
 import { isVariation, varied } from './variation.ts';
 
@@ -46,22 +46,12 @@ export function stopsAhead(
   until: Millis,
   question: Question | null = null,
 ): Forecast {
-  const looking = lookAhead(branch, branch.moments.length - 1, { stops, next: 0, question }, until);
-  for (;;) {
-    const step = looking.next();
-    if (step.done === true) return step.value;
-  }
+  return runToEnd(lookAhead(branch, branch.moments.length - 1, { stops, next: 0, question }, until));
 }
 
 /** Advances by one event, as chosen by the scheduler. */
 export function advance(branch: Branch): void {
-  const [at, choice] = clockScheduler(branch.scenario)(branch.moments.at(-1)!.world)!;
-  happen(branch, at, choice);
-}
-
-function happen(branch: Branch, at: Millis, choice: Choice): void {
-  const { world } = branch.moments.at(-1)!;
-  extend(branch, apply(branch.plugin.protocol, branch.scenario, world, choice, at));
+  playEvent(branch, clockScheduler(branch.scenario)(branch.moments.at(-1)!.world)!);
 }
 
 export function withoutPlan(branch: Branch): Branch {
@@ -87,9 +77,7 @@ export function solveTask(
     const choice = parse(line);
     on ??= nodesOf(choice)[0] ?? null;
     const at = run.moments.at(-1)!.world.now + REACTION_MS;
-    while ((clockScheduler(run.scenario)(run.moments.at(-1)!.world)?.[0] ?? Infinity) <= at) advance(run);
-    run.script.push([run.moments.length - 1, at, choice]);
-    happen(run, at, choice);
+    playAction(playOn(run, at), [at, choice]);
   }
   return { done: run, on };
 }

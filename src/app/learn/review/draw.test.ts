@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { firstBranch } from '#app/run/branch.ts';
 import { COURSE } from '#app/learn/course/course.ts';
-import { playOn } from '#app/learn/exercises/play-on.ts';
+import { playOn } from '#app/run/simulate.ts';
 import { firstEvent } from '#app/run/first-event.ts';
 import { lookAhead } from '#app/learn/guide/look-ahead.ts';
 import { runToEnd } from '#base/run-to-end.ts';

@@ -1,6 +1,6 @@
 /** Generates a question from a new variant of a scenario, as a guide for the guide player. */
 import { firstBranch, type Branch } from '#app/run/branch.ts';
-import { playOn } from '#app/learn/exercises/play-on.ts';
+import { playOn } from '#app/run/simulate.ts';
 import { joinSentences } from '#base/prose.ts';
 import { Rng } from '#base/rng.ts';
 import type { Choice } from '#model/choice.ts';

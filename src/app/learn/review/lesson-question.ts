@@ -1,7 +1,7 @@
 /** Generates the review question for a lesson. */
 import { COURSE, type Lesson, type PartId } from '#app/learn/course/course.ts';
 import { prepareLesson } from '#app/learn/course/prepare.ts';
-import { resultInSlices } from '#app/learn/guide/in-slices.ts';
+import { inSlices } from '#hosts/event-loop.ts';
 import type { PluginSource } from '#model/plugin.ts';
 import type { Language } from '#model/language.ts';
 import { drawQuestion, endOf, type DrawnQuestion } from './draw.ts';
@@ -33,7 +33,7 @@ export async function lessonQuestion(
   for (const source of new Set([lesson, ...related.slice(seed % related.length), ...related])) {
     if (source.opens === null) continue;
     const { plugin, scenario } = await prepareLesson(plugins, source, language);
-    const drawn = await resultInSlices(
+    const drawn = await inSlices(
       drawQuestion({ plugin, scenario, until: endOf(scenario), preferred: KINDS[lesson.part] }, seed, language),
     );
     if (drawn !== null) return drawn;

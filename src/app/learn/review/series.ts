@@ -1,7 +1,7 @@
 /** A series of review questions, each played by the guide player. */
 import type { Lesson } from '#app/learn/course/course.ts';
 import { recordProgress } from '#app/learn/course/progress.ts';
-import { resultInSlices } from '#app/learn/guide/in-slices.ts';
+import { inSlices } from '#hosts/event-loop.ts';
 import { lead } from '#app/learn/open/guide.ts';
 import type { Lab } from '#app/lab.ts';
 import { controllerOf } from '#app/play/stepping/controller.ts';
@@ -49,7 +49,7 @@ export function askAboutScenario(lab: Lab, seed: number): Promise<void> {
   remaining.set(
     lab,
     Array.from({ length: ROUND }, (_, i) => ({
-      draw: (language) => resultInSlices(drawQuestion(source, seed + i * SEED_STEP, language)),
+      draw: (language) => inSlices(drawQuestion(source, seed + i * SEED_STEP, language)),
     })),
   );
   return askNext(lab);

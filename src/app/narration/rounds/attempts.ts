@@ -6,8 +6,7 @@
  * Commit, an election or a ballot that is going to succeed is still narrated.
  */
 import { movingPackets } from '#kernel/backlog.ts';
-import { apply } from '#kernel/kernel.ts';
-import { clockScheduler } from '#kernel/schedule.ts';
+import { simulate } from '#app/run/simulate.ts';
 import { linkId, type Moment, type World } from '#model/world.ts';
 import type { Beat } from './beats.ts';
 import type { Voice } from './voice.ts';
@@ -26,20 +25,18 @@ const isInFlight = (world: World, events: ReadonlySet<number>): boolean =>
   );
 
 /** Follows the attempt's messages, and those that they cause, in the run as it would go on without the user. */
-export function willSucceed({ plugin, scenario }: Voice, { line, note, scene }: Beat): boolean {
+export function willSucceed(voice: Voice, { line, note, scene }: Beat): boolean {
   if (line.succeedsWith === undefined) return false;
-  const schedule = clockScheduler(scenario);
-  let { world } = scene;
-  const caused = new Set([world.seq]);
-  while (world.seq - scene.world.seq < MOST_EVENTS && isInFlight(world, caused)) {
-    const next = schedule(world);
-    if (next === null) return false;
-    const moment = apply(plugin.protocol, scenario, world, next[1], next[0]);
-    world = moment.world;
+  const caused = new Set([scene.world.seq]);
+  if (!isInFlight(scene.world, caused)) return false;
+  for (const moment of simulate(voice, scene.world)) {
+    const { packet, world } = moment;
     // An event with the same note begins another attempt.
-    if (moment.packet === null || !caused.has(moment.packet.seq) || hasNote(moment, note)) continue;
-    if (hasNote(moment, line.succeedsWith)) return true;
-    caused.add(world.seq);
+    if (packet !== null && caused.has(packet.seq) && !hasNote(moment, note)) {
+      if (hasNote(moment, line.succeedsWith)) return true;
+      caused.add(world.seq);
+    }
+    if (world.seq - scene.world.seq >= MOST_EVENTS || !isInFlight(world, caused)) break;
   }
   return false;
 }

@@ -5,7 +5,7 @@
 import { extend, isAttached, type Branch } from '#app/run/branch.ts';
 import { countWhile } from '#base/binary-search.ts';
 import { joinSentences } from '#base/prose.ts';
-import { apply } from '#kernel/kernel.ts';
+import { nextMoment } from '#app/run/simulate.ts';
 import { leaderOf } from '#kernel/plan.ts';
 import { clockScheduler, type Next } from '#kernel/schedule.ts';
 import { isSendingTraffic } from '#model/clients.ts';
@@ -306,7 +306,7 @@ export class Reading {
   private advance(branch: Branch, search: Search, world: World, next: Next | null): Moment | null {
     if (next === null || isTooFar(world, search) || this.isCalmDespiteLoss(search, world)) return null;
     if (this.isDistantDeadline(branch, search, world, next)) return null;
-    const moment = apply(branch.plugin.protocol, branch.scenario, world, next[1], next[0]);
+    const moment = nextMoment(branch, world, next);
     return moment.losses.some(isOverLimit) && this.isIdle(search, world) ? null : moment;
   }
 

@@ -1,10 +1,10 @@
 /** Finds the scenario in which a new version of the code repeats the run on screen. */
 import { counterpart, kindOf } from '#app/play/compare/counterpart.ts';
 import { forProtocol, type Translated } from '#app/play/compare/other-protocol.ts';
-import { slices } from '#app/run/slices.ts';
+import { slices } from '#hosts/event-loop.ts';
 import type { Branch } from '#app/run/branch.ts';
 import { initialWorld } from '#kernel/initial-world.ts';
-import { apply } from '#kernel/kernel.ts';
+import { nextMoment } from '#app/run/simulate.ts';
 import { refusal } from '#kernel/permits.ts';
 import { permittedScript } from '#kernel/schedule.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
@@ -80,7 +80,7 @@ export async function withSameMessages(branch: Branch, setup: Translated, maxEve
         : kind === kindOf(setup, arriving) && earlier === (arrived.get(kind) ?? 0),
     );
     if (target === undefined) {
-      const moment = apply(protocol, scenario, world, choice, at);
+      const moment = nextMoment({ ...setup, scenario }, world, next);
       const kind = moment.packet && kindOf(setup, moment.packet);
       if (kind !== null) arrived.set(kind, (arrived.get(kind) ?? 0) + 1);
       ({ world } = moment);

@@ -3,10 +3,10 @@
  * differences are milestones that the other run does not have at about the same time. Runs of different protocols are
  * compared only by milestones.
  */
-import { cutAfter, extend, latestAt, type Branch } from '#app/run/branch.ts';
+import { cutAfter, latestAt, type Branch } from '#app/run/branch.ts';
 import { checkGuarantee, needsCheck } from '#app/run/checkers/guarantee.ts';
 import { hasEnded } from '#checks/properties.ts';
-import { apply } from '#kernel/kernel.ts';
+import { playEvent } from '#app/run/simulate.ts';
 import { clockSchedulerUntil } from '#kernel/schedule.ts';
 import type { Language } from '#model/language.ts';
 import type { Millis } from '#model/protocol.ts';
@@ -15,7 +15,7 @@ import { eventTitle, isSameEvent, whatDiffers } from './first-event.ts';
 import { isSharedSituation } from './meanings.ts';
 import { MILESTONE_KINDS, milestonesAt, type Milestone } from './milestones.ts';
 import { mapPair, otherSide, SIDES, type Pair, type Side } from './pair.ts';
-import { slices } from '#app/run/slices.ts';
+import { slices } from '#hosts/event-loop.ts';
 import { comparisonStrings } from './strings/en.ts';
 
 export interface Difference {
@@ -36,10 +36,9 @@ export async function computeUntil(branch: Branch, until: Millis): Promise<void>
   const { plugin, scenario, moments } = branch;
   const [clock, pause] = [clockSchedulerUntil(scenario, until), slices()];
   while (!isFull(branch) && !hasEnded(plugin, branch.checkStates.at(-1)!)) {
-    const { world } = moments.at(-1)!;
-    const next = clock(world);
+    const next = clock(moments.at(-1)!.world);
     if (next === null) return;
-    extend(branch, apply(plugin.protocol, scenario, world, next[1], next[0]));
+    playEvent(branch, next);
     if (needsCheck(branch)) await checkGuarantee(branch);
     await pause();
   }

@@ -1,5 +1,5 @@
 import { afterEach, expect, test, vi } from 'vitest';
-import { resultInSlices } from '#app/learn/guide/in-slices.ts';
+import { inSlices } from '#hosts/event-loop.ts';
 import { firstBranch } from '#app/run/branch.ts';
 import { plugins } from '#protocols/index.ts';
 import raft from '#protocols/raft/index.ts';
@@ -17,7 +17,7 @@ test(
   async () => {
     const { scenario } = raft.scenarios[0]!;
     const branch = firstBranch(raft, scenario);
-    const rules = await resultInSlices(findRulesThatMatter(branch));
+    const rules = await inSlices(findRulesThatMatter(branch));
     expect(rules).toContain('majority-quorum');
     expect(rules).not.toContain('joint-both-majorities');
     for (const rule of rules.filter((id) => !scenario.off.includes(id))) {

@@ -2,7 +2,7 @@
 import type { Lab } from '#app/lab.ts';
 import type { Branch } from '#app/run/branch.ts';
 import { initialWorld } from '#kernel/initial-world.ts';
-import { apply } from '#kernel/kernel.ts';
+import { simulate } from '#app/run/simulate.ts';
 import { clockScheduler, scriptScheduler } from '#kernel/schedule.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { RuleId } from '#model/protocol.ts';
@@ -41,14 +41,11 @@ export function* findRulesThatMatter(branch: Branch): Generator<undefined, reado
 }
 
 /** Yields the time and effects of each event as text. No properties are checked, which keeps this fast. */
-function* replay({ plugin: { protocol }, script }: Branch, scenario: Scenario, until: number): Generator<string> {
+function* replay({ plugin, script }: Branch, scenario: Scenario, until: number): Generator<string> {
   const scheduler = scriptScheduler(script, clockScheduler(scenario));
-  for (let world = initialWorld(protocol, scenario); world.seq < MAX_EVENTS;) {
-    const next = scheduler(world);
-    if (next === null || next[0] > until) return;
-    const moment = apply(protocol, scenario, world, next[1], next[0]);
-    ({ world } = moment);
-    yield JSON.stringify([world.now, moment.effects]);
+  for (const { world, effects } of simulate({ plugin, scenario }, initialWorld(plugin.protocol, scenario), scheduler)) {
+    if (world.now > until || world.seq > MAX_EVENTS) return;
+    yield JSON.stringify([world.now, effects]);
   }
 }
 

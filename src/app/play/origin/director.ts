@@ -6,7 +6,7 @@ import type { Shared } from '#app/share/shared.ts';
 import { signature } from '#app/share/signature.ts';
 import { assert } from '#base/assert.ts';
 import { initialWorld } from '#kernel/initial-world.ts';
-import { apply } from '#kernel/kernel.ts';
+import { nextMoment } from '#app/run/simulate.ts';
 import { hasNeverRun, refusal } from '#kernel/permits.ts';
 import { clockScheduler, type Next } from '#kernel/schedule.ts';
 import type { Choice } from '#model/choice.ts';
@@ -35,9 +35,9 @@ export function recordOrigin(protocol: Protocol, staging: Staging, { seed, stopp
   const script: Scripted[] = [];
   let world = initialWorld(protocol, scenario);
   let resumesAt = 0;
-  const step = ([at, choice]: Next): void => {
+  const step = (next: Next): void => {
     assert(world.seq < LIMITS.moments, 'the run does not end');
-    world = apply(protocol, scenario, world, choice, at).world;
+    world = nextMoment({ plugin: { protocol }, scenario }, world, next).world;
   };
   const force = ([at, choice]: Next): void => {
     script.push([world.seq, Math.max(at, world.now), choice]);

@@ -5,7 +5,7 @@
 import type { Conclusions } from '#app/narration/rounds/conclusion/conclude.ts';
 import { MOST_EVENTS_AHEAD, type Reading } from '#app/narration/rounds/reading.ts';
 import { conclusionsOf, readingOf } from '#app/narration/rounds/stops.ts';
-import { slices } from '#app/run/slices.ts';
+import { slices } from '#hosts/event-loop.ts';
 import { cutAfter, type Branch } from '#app/run/branch.ts';
 import type { LabState } from '#app/state.ts';
 import { leadersAt } from './headlines.ts';

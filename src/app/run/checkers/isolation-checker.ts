@@ -5,10 +5,10 @@
 import type { Branch } from '#app/run/branch.ts';
 import type { CheckState, Verdict } from '#checks/properties.ts';
 import { checkingIsolation, type IsolationVerdict } from '#checks/transactions/run.ts';
+import { inSlices } from '#hosts/event-loop.ts';
 import { FIXED_LANGUAGE } from '#model/language.ts';
 
-/** The checker works for SLICE_MS at a time, and after each check rests for REST times as long as the check took. */
-const SLICE_MS = 8;
+/** After each check, the checker rests for this many times as long as the check took. */
 const REST = 4;
 
 export class IsolationChecker {
@@ -16,6 +16,7 @@ export class IsolationChecker {
   private branch: Branch | null = null;
   private checked: object | null = null;
   private timer: ReturnType<typeof setTimeout> | null = null;
+  private running: AbortController | null = null;
 
   /** `changed` is called when a violation is recorded. */
   constructor(changed: (violated: Verdict) => void) {
@@ -29,28 +30,27 @@ export class IsolationChecker {
     if (this.timer !== null || history === this.checked || !isOpenQuestion(branch)) return;
     this.checked = history;
     const work = checkingIsolation(branch.plugin, history, FIXED_LANGUAGE);
-    this.timer = setTimeout(() => this.proceed(branch, work, performance.now()), 0);
+    this.timer = setTimeout(() => void this.check(branch, work), 0);
   }
 
   stop(): void {
     clearTimeout(this.timer ?? undefined);
+    this.running?.abort();
     this.timer = this.checked = null;
   }
 
-  private proceed(branch: Branch, work: Generator<void, IsolationVerdict | null>, began: number): void {
-    const until = performance.now() + SLICE_MS;
-    let next = work.next();
-    while (next.done !== true && performance.now() < until) next = work.next();
-    if (next.done !== true) {
-      this.timer = setTimeout(() => this.proceed(branch, work, began), 0);
-      return;
-    }
+  private async check(branch: Branch, work: Generator<void, IsolationVerdict | null>): Promise<void> {
+    const began = performance.now();
+    this.running = new AbortController();
+    const { signal } = this.running;
+    const verdict = await inSlices(work, signal);
+    if (signal.aborted) return;
     const rested = () => {
       this.timer = null;
       this.follow(this.branch!);
     };
     this.timer = setTimeout(rested, REST * (performance.now() - began));
-    const violated = next.value?.violated ?? null;
+    const violated = verdict?.violated ?? null;
     if (violated === null || !isOpenQuestion(branch)) return;
     writeDown(branch, violated);
     this.changed(violated);

@@ -1,7 +1,7 @@
 /** Narrates a run that a search has found. It works in slices, because a run that was not shrunk can be long. */
 import { conclusionsOf, readingOf } from '#app/narration/rounds/stops.ts';
 import { nameOperations } from '#app/narration/verdicts/operation-names.ts';
-import { slices } from '#app/run/slices.ts';
+import { slices } from '#hosts/event-loop.ts';
 import { readable } from '#app/plugins/notation.ts';
 import { violationText } from '#app/plugins/property-strings.ts';
 import type { Branch } from '#app/run/branch.ts';

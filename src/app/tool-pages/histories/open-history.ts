@@ -11,7 +11,7 @@ import { readingHistory, type HistoryFormat, type ReadHistory } from '#checks/hi
 import { CONSISTENCIES, type Consistency, type InvariantName } from '#checks/linearizability/result.ts';
 import { CONSISTENCY_MODELS, type ConsistencyModel } from '#checks/transactions/consistency-models.ts';
 import { WORKLOADS } from '#checks/transactions/workload.ts';
-import { yieldToEventLoop } from '#hosts/event-loop.ts';
+import { slices, yieldToEventLoop } from '#hosts/event-loop.ts';
 
 /**
  * Options for checking a history. The defaults are the most likely model, the strongest consistency level and the
@@ -47,8 +47,6 @@ export interface OpenedHistory extends ReadHistory, Omit<HistoryAnswer, 'history
 
 export type { Consistency, ConsistencyModel, InvariantName };
 
-/** How long to work before yielding to the page, in real ms. */
-const SLICE_MS = 12;
 /** The default budget for weaker consistency levels, whose search space can be enormous. */
 const WEAKER = 20_000;
 
@@ -62,7 +60,7 @@ export async function openHistory(
   signal: AbortSignal,
   progress: (progress: HistoryProgress) => void,
 ): Promise<OpenedHistory> {
-  const read = await inTurns(readingHistory(text, question.format), new Turns(signal), (characters) =>
+  const read = await withProgress(readingHistory(text, question.format), signal, (characters) =>
     progress({ part: 'reading', share: Math.min(1, characters / text.length) }),
   );
   return checkHistory(read, question, signal, progress);
@@ -89,7 +87,7 @@ export async function checkHistory(
     history,
     choice: checker,
     ...checkState
-  } = await inTurns(work, new Turns(signal), (steps) => progress({ part: 'checking', steps }));
+  } = await withProgress(work, signal, (steps) => progress({ part: 'checking', steps }));
   return {
     ...history,
     format: source.format,
@@ -125,33 +123,19 @@ export function checkOpenedHistory(
   return checkHistory(opened.source, { ...opened.question, ...kept, ...returns, ...question }, signal, progress);
 }
 
-/** Runs work in slices so that the page can respond in between, and reports progress. */
-async function inTurns<T>(work: Generator<number, T>, turns: Turns, progress: (done: number) => void): Promise<T> {
-  for (let next = work.next(); ; next = work.next()) {
-    if (next.done === true) {
-      await yieldToEventLoop(); // Yield first, because processing the result also takes time.
-      return next.value;
-    }
-    if (await turns.next()) progress(next.value);
+/** Reports the progress that the work yields. Throws the signal's reason if it is aborted. */
+async function withProgress<T>(
+  work: Generator<number, T>,
+  signal: AbortSignal,
+  progress: (done: number) => void,
+): Promise<T> {
+  const pause = slices();
+  let next = work.next();
+  for (; next.done !== true; next = work.next()) {
+    const done = next.value;
+    await pause(() => progress(done));
+    signal.throwIfAborted();
   }
-}
-
-/** Yields to the page whenever a time slice is used up. */
-class Turns {
-  private readonly signal: AbortSignal;
-  private deadline = performance.now() + SLICE_MS;
-
-  constructor(signal: AbortSignal) {
-    this.signal = signal;
-  }
-
-  /** Returns true if it yielded. Throws the signal's reason if aborted. */
-  async next(): Promise<boolean> {
-    this.signal.throwIfAborted();
-    if (performance.now() < this.deadline) return false;
-    await yieldToEventLoop();
-    this.signal.throwIfAborted();
-    this.deadline = performance.now() + SLICE_MS;
-    return true;
-  }
+  await yieldToEventLoop(); // Processing the result also takes time.
+  return next.value;
 }

@@ -8,7 +8,8 @@ import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } fro
 import { BLANK_FORM } from '#app/learn/open/exercise-draft.ts';
 import { traceOf } from '#app/learn/exercises/exercise.ts';
 import { encodeExercise } from '#app/learn/exercises/link.ts';
-import { playManually, playOn } from '#app/learn/exercises/play-on.ts';
+import { playOn } from '#app/run/simulate.ts';
+import { playManually } from '#testing/play-manually.ts';
 import { textOfFile } from '#app/site/files/file-text.ts';
 import { firstBranch } from '#app/run/branch.ts';
 import { exampleSource } from '#hosts/own/examples.ts';

@@ -6,7 +6,7 @@ import { CircleX, Columns2, TriangleAlert } from 'lucide-react';
 import { useEffect, useId, useState } from 'react';
 import { openCell, openCells } from '#app/tool-pages/experiments/open.ts';
 import type { Cell, Suite } from '#app/tool-pages/experiments/suite.ts';
-import { workInSlices } from '#app/learn/guide/in-slices.ts';
+import { inSlices } from '#app/run/slices.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { LoadedPlugin } from '#ui/shared/loading/plugins.ts';
 import { Select } from '#ui/shared/theme/Select.tsx';
@@ -41,16 +41,15 @@ function useColumns(
   const plugin = next === undefined ? null : pluginOf(next);
   useEffect(() => {
     if (next === undefined || plugin === null) return undefined;
-    let wanted = true;
-    const done = (column: Column): void => {
+    const stop = new AbortController();
+    const done = (column: Column | null): void => {
+      if (column === null) return;
       played.set(suite, new Map(played.get(suite)).set(next, column));
       setColumns(played.get(suite)!);
     };
     // The timer lets the browser draw between two columns, even if each fits in one slice.
-    setTimeout(() => workInSlices(columnOf(suite, plugin, next), () => wanted, done), 0);
-    return () => {
-      wanted = false;
-    };
+    setTimeout(() => void inSlices(columnOf(suite, plugin, next), stop.signal).then(done), 0);
+    return () => stop.abort();
   }, [suite, next, plugin]);
   return columns;
 }

@@ -1,6 +1,6 @@
 /** Says why messages still move after the conclusion, or why none do. */
 import { useMemo } from 'react';
-import { momentsAfter } from '#app/narration/rounds/conclusion/settle.ts';
+import { momentsAfter } from '#app/run/simulate.ts';
 import type { Branch } from '#app/run/branch.ts';
 import type { Packet } from '#model/world.ts';
 import { lookOfMessage } from '#ui/run/looks.ts';

@@ -3,6 +3,7 @@
  * parts first, and stays for the rest of the visit.
  */
 import { createStore } from 'zustand/vanilla';
+import { slices } from '#app/run/slices.ts';
 import { SearchIndex } from '#app/site/search/search-index.ts';
 import { asTyped, hasSeveralWords, hasWord, isPhrasedAs } from '#app/site/search/typed-text.ts';
 import type { LabState } from '#app/state.ts';
@@ -121,12 +122,10 @@ export class Catalogue {
   /** The list of results changes once per call. Returns false if a part failed to load. */
   private async addAll(parts: readonly Promise<readonly Entry[]>[]): Promise<boolean> {
     const results = await Promise.allSettled(parts);
-    let deadline = performance.now() + SLICE_MS;
+    const pause = slices(SLICE_MS);
     for (const entry of results.flatMap((result) => (result.status === 'fulfilled' ? result.value : []))) {
       this.index.add(entry);
-      if (performance.now() < deadline) continue;
-      await new Promise((resume) => setTimeout(resume));
-      deadline = performance.now() + SLICE_MS;
+      await pause();
     }
     this.store.setState(({ version }) => ({ version: version + 1 }));
     return results.every(({ status }) => status === 'fulfilled');

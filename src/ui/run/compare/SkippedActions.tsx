@@ -1,6 +1,6 @@
 /** Lists the plan lines and actions that run B would skip, before the comparison starts. */
 import { useEffect, useState } from 'react';
-import { workInSlices } from '#app/learn/guide/in-slices.ts';
+import { inSlices } from '#app/run/slices.ts';
 import { findSkipped } from '#app/play/compare/carry-over.ts';
 import type { Setup } from '#app/play/compare/counterpart.ts';
 import type { Translated } from '#app/play/compare/other-protocol.ts';
@@ -13,15 +13,9 @@ export function SkippedActions({ setup }: { readonly setup: Setup | Translated }
   const branch = useLabState((state) => state.branch);
   const [found, setFound] = useState<{ readonly setup: Setup; readonly actions: readonly string[] }>();
   useEffect(() => {
-    let wanted = true;
-    workInSlices(
-      findSkipped(branch, setup),
-      () => wanted,
-      (actions) => setFound({ setup, actions }),
-    );
-    return () => {
-      wanted = false;
-    };
+    const stop = new AbortController();
+    void inSlices(findSkipped(branch, setup), stop.signal).then((actions) => actions && setFound({ setup, actions }));
+    return () => stop.abort();
   }, [branch, setup]);
   const lines = [...('leftOut' in setup ? setup.leftOut : []), ...(found?.setup === setup ? found.actions : [])];
   return lines.length > 0 && <p role="status">{problems.leftOut(LETTERS[1], lines)}</p>;

@@ -3,7 +3,7 @@ import type { Reading } from '#app/narration/rounds/reading.ts';
 import type { Branch } from '#app/run/branch.ts';
 import type { Concluder } from '#model/conclusion.ts';
 import type { World } from '#model/world.ts';
-import { momentsAfter } from './settle.ts';
+import { momentsAfter } from '#app/run/simulate.ts';
 
 /** A load goes on for this long after the user's action, and for this long after the last round. */
 const AFTER_ACTION_MS = 3_000;

@@ -1,6 +1,6 @@
 /** @module-tag slow */
 import { expect, test } from 'vitest';
-import { playOn } from '#app/learn/exercises/play-on.ts';
+import { playOn } from '#app/run/simulate.ts';
 import { readingOf } from '#app/narration/rounds/stops.ts';
 import { firstBranch } from '#app/run/branch.ts';
 import { assemble } from '#app/share/scenario.ts';

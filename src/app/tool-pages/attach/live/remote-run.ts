@@ -2,11 +2,11 @@
  * A run that executes in `consensus-lab attach`. Its choices come from that process's log, and the page's kernel
  * computes the same worlds from them. Any action that would add an event is sent to the process as a command.
  */
-import { extend, firstViolation, forked, latestAt, nextBranchId, type Branch, type Stops } from '#app/run/branch.ts';
+import { firstViolation, forked, latestAt, nextBranchId, type Branch, type Stops } from '#app/run/branch.ts';
 import type { Outcome, Advance } from '#app/run/advance.ts';
 import { Run } from '#app/run/run.ts';
 import type { RunState } from '#app/state.ts';
-import { apply } from '#kernel/kernel.ts';
+import { playAction, playEvent } from '#app/run/simulate.ts';
 import { refusal } from '#kernel/permits.ts';
 import type { Choice } from '#model/choice.ts';
 import type { Millis } from '#model/protocol.ts';
@@ -86,8 +86,7 @@ export class RemoteRun extends Run {
 
   private add(entry: Entry): void {
     const branch = this.current;
-    const { plugin, scenario, moments, script } = branch;
-    const { world } = moments.at(-1)!;
+    const { world } = branch.moments.at(-1)!;
     if ('fork' in entry) {
       if (entry.fork === world.seq) return;
       const { branches } = this.store.getState();
@@ -96,9 +95,8 @@ export class RemoteRun extends Run {
       return this.change({ branchId: fork.id, isFollowing: true, offer: null });
     }
     const [at, text, scripted] = entry;
-    const choice = parse(text);
-    if (scripted === 1) script.push([world.seq, at, choice]);
-    extend(branch, apply(plugin.protocol, scenario, world, choice, at));
+    const play = scripted === 1 ? playAction : playEvent;
+    play(branch, [at, parse(text)]);
   }
 
   private note({ now, answered: _, ...status }: LiveStatus): void {

@@ -4,7 +4,7 @@ import type { RunEvidence } from '#app/learn/claims/claim.ts';
 import { runsOf, type ClaimId } from '#app/learn/claims/claims.ts';
 import { planOf, playEvidence } from '#app/learn/claims/evidence.ts';
 import { claimStrings } from '#app/learn/claims/strings/en.ts';
-import { resultInSlices } from '#app/learn/guide/in-slices.ts';
+import { inSlices } from '#app/run/slices.ts';
 import type { Lab } from '#app/lab.ts';
 import { controllerOf } from '#app/play/stepping/controller.ts';
 import { traceUntil } from '#model/trace.ts';
@@ -28,7 +28,7 @@ async function openClaimRun(lab: Lab, id: ClaimId, run: string): Promise<void> {
 
 async function openRun(lab: Lab, id: ClaimId, run: string, evidence: RunEvidence): Promise<void> {
   const source = plugins().find(({ name }) => name === evidence.protocol)!;
-  const coming = source.load().then((plugin) => resultInSlices(playEvidence(plugin, evidence)));
+  const coming = source.load().then((plugin) => inSlices(playEvidence(plugin, evidence)));
   // `allSettled` makes the loading notice disappear after a failure too.
   if ((await lab.fetched(source.name, Promise.allSettled([coming]))) === null) return;
   const branch = await coming;

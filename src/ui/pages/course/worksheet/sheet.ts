@@ -4,7 +4,7 @@ import type { Lesson } from '#app/learn/course/course.ts';
 import { answerKey, prepareLesson, type AnsweredQuestion } from '#app/learn/course/prepare.ts';
 import { courseStrings } from '#app/learn/course/strings/en.ts';
 import { untouchedRun, type Exercise } from '#app/learn/exercises/exercise.ts';
-import { playOn } from '#app/learn/exercises/play-on.ts';
+import { playOn } from '#app/run/simulate.ts';
 import type { PluginSource } from '#model/plugin.ts';
 import type { Language } from '#model/language.ts';
 import type { Plan } from '#placement/lab/plan.ts';
