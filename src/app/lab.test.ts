@@ -103,27 +103,6 @@ test('a run with manual actions replays to the same moments', async () => {
   expect(lived.length).toBe(61 + 6 * 16);
 });
 
-test('moving a fault in time creates a branch, and later choices keep their times', async () => {
-  const lab = await labAt(60);
-  await lab.choose(parse('crash n1'));
-  for (let i = 0; i < 40; i++) lab.step(1);
-  await lab.choose(parse('restart n1'));
-  const restarted = at(lab).time;
-  const to = Math.round(at(lab).branch.moments[61]!.world.now + 20);
-  lab.reschedule(61, to);
-  await settled(lab, () => expect(at(lab).branches).toHaveLength(2));
-  const { branch } = at(lab);
-  const faults = branch.moments
-    .filter(({ choice }) => choice !== null && ['crash', 'restart'].includes(choice.type))
-    .slice(scenario.servers.length + scenario.clients.length);
-  expect(faults.map(({ world, choice }) => `${world.now} ${print(choice as Choice)}`)).toEqual([
-    `${to} crash n1`,
-    `${restarted} restart n1`,
-  ]);
-  expect(branch.name).toBe(`crash n1 moved to ${to} ms`);
-  expect(at(lab).branches[0]!.script).toHaveLength(2);
-});
-
 test('an impossible choice is reported and changes nothing', async () => {
   const lab = await labAt(50);
   const { length } = at(lab);

@@ -2,7 +2,6 @@ import type { StoreApi } from 'zustand/vanilla';
 import type { Shared } from '#app/share/shared.ts';
 import type { LoadError } from '#app/share/strings/load-error.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
-import type { Millis } from '#model/protocol.ts';
 import type { Branch } from './branch.ts';
 import type { RunState } from './run-state.ts';
 
@@ -11,12 +10,11 @@ export async function replayWithProgress(
   store: StoreApi<RunState>,
   plugin: ProtocolPlugin,
   shared: Shared,
-  until?: Millis,
 ): Promise<{ readonly branch: Branch; readonly loadError: LoadError | null }> {
   store.setState({ progress: 0 });
   try {
     const { replayInSlices } = await import('./replay-in-slices.ts');
-    return await replayInSlices(plugin, shared, (progress) => store.setState({ progress }), until);
+    return await replayInSlices(plugin, shared, (progress) => store.setState({ progress }));
   } finally {
     store.setState({ progress: null });
   }

@@ -35,7 +35,6 @@ const en = {
   request: (client: string, number: string) => `${client}’s request #${number}`,
   /** Turns a clause into a sentence. */
   sentence: (text: string) => `${capitalise(text)}${text.endsWith('?') ? '' : '.'}`,
-  moved: (what: string, at: number) => `${what} moved to ${at} ms`,
   /** Violations that a search can find in any protocol. */
   commonProperties: {
     linearizability: {

@@ -1,6 +1,7 @@
 /** Tests exercises end to end, from the teacher's form through a link to a student's lab. */
 import { afterAll, expect, test, vi } from 'vitest';
 import { linkTo, openFragment } from '#app/site/address/address.ts';
+import { encodeLink } from '#app/share/codec.ts';
 import { cutAfter } from '#app/run/branch.ts';
 import { progressOf } from '#app/learn/course/progress.ts';
 import { Lab } from '#app/lab.ts';
@@ -97,18 +98,18 @@ test('a student’s link records the answer and the solution', { tags: 'slow' },
   expect([teacher.state(), teacher.player.store.getState().answer]).toEqual([state(), 0]);
 });
 
-test('a solution counts as progress only for its author, and a dragged action still counts', async () => {
-  const { lab, state } = await opened('challenge=two-leaders');
+test('a solution counts as progress only for its author, and an action that a link has as a plan line still counts', async () => {
+  const { lab, player } = await opened('challenge=two-leaders');
   await lab.choose(parse('pause n1'));
-  const { cursor } = lab.store.getState();
   await lab.choose(parse('heal'), 900);
   expect(progressOf(lab).store.getState().challenges['two-leaders']?.[1]).toBe(1);
-  lab.reschedule(cursor, 250);
-  await rest(lab);
-  expect(lab.trace().script).toEqual([]);
-  const other = await opened((await linkTo(lab)).fragment);
-  for (const each of [state(), other.state()])
-    expect(each).toMatchObject({ changed: null, actions: 1, reached: expect.any(Number) });
+  // Up to release 1.11.0, dragging an action turned it and the later ones into plan lines.
+  const { scenario, length } = lab.trace();
+  const plan = [...scenario.plan, ...parsePlan('250ms pause n1\n900ms heal')].toSorted(([a], [b]) => a - b);
+  const trace = { version: 1, scenario: { ...scenario, plan }, script: [], length } as const;
+  const { fragment } = await encodeLink(lab.store.getState().plugin, { trace, position: length, checksum: null });
+  const other = await opened(fragment + player.address);
+  expect(other.state()).toMatchObject({ changed: null, actions: 1, reached: expect.any(Number) });
   expect(progressOf(other.lab).store.getState().challenges).toEqual({});
 });
 

@@ -71,8 +71,8 @@ export function scenarioChange(exercise: Exercise, scenario: Scenario): StartCha
 }
 
 /**
- * Returns the indexes of plan lines that the student added. An action that is dragged to another time becomes a plan
- * line.
+ * Returns the indexes of plan lines that the student added. Up to release 1.11.0, an action that was dragged to another
+ * time became a plan line.
  */
 export function addedLines(given: Scenario, { plan }: Scenario): ReadonlySet<number> {
   const added = new Set<number>();

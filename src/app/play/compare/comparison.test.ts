@@ -124,9 +124,6 @@ test(
     b.undo();
     await settled(a);
     expect([done(a), done(b)]).toEqual(both);
-    a.reschedule(at(a).cursor, 650);
-    await settled(a);
-    for (const lab of [a, b]) expect(at(lab).branch.scenario.plan.at(-1)).toMatchObject([650, { type: 'crash' }]);
   },
 );
 

@@ -4,7 +4,6 @@ import { forProtocol } from '#app/play/compare/other-protocol.ts';
 import { runOf } from '#app/site/exports/events.ts';
 import { formats } from '#app/site/exports/formats.ts';
 import { clientsOf, cutAfter, extend, firstBranch, upcoming, type Branch } from '#app/run/branch.ts';
-import { rescheduled } from '#app/run/reschedule.ts';
 import { decodeLink, encodeLink } from '#app/share/codec.ts';
 import { readFile, writeFile } from '#app/share/file.ts';
 import { replayWithMoments } from '#app/share/replaying.ts';
@@ -197,14 +196,6 @@ describe('added clients', () => {
     const branch = withStaleWrites();
     const { trace, leftOut } = await carryOver(branch, forProtocol(branch, zab));
     expect([leftOut, trace.script.length]).toEqual([[], 7]);
-  });
-
-  test.each([700, 950])('stay valid when a request is moved to %i ms', (to) => {
-    const branch = withStaleWrites();
-    const { scenario, script } = rescheduled(branch, branch.script.at(-1)![0] + 1, to)!;
-    expect(assemble(raft, { servers: 3, plan: [printPlan(scenario.plan)] }).loadErrors).toEqual([]);
-    const moments = replay(raft.protocol, { version: 1, scenario, script, length: 100 });
-    expect(moments.flatMap(({ refused }) => refused ?? [])).toEqual([]);
   });
 
   test('are no extra action in an exercise', () => {

@@ -1,5 +1,6 @@
 /** @module-tag slow */
 import { expect, test, vi } from 'vitest';
+import { hasSteps } from '#app/play/steps/access.ts';
 import { linkTo, openFileText, openFragment, sharedRun } from '#app/site/address/address.ts';
 import { exportNames, exportRun } from '#app/site/exports/export-run.ts';
 import { Lab } from '#app/lab.ts';
@@ -133,12 +134,8 @@ test('a second reports no failure for requests that began before it, on screen o
   }
 });
 
-test('a fault cannot be moved to before the second', async () => {
-  const lab = await labAt(2_000);
-  const resume = branchOf(lab).moments.findIndex(({ choice }) => choice?.type === 'resume');
-  await lab.run.reschedule(resume, 100, String);
-  expect(branchOf(lab).scenario.plan.map(([at]) => at)).toEqual([2_000, 2_000]);
-  expect(branchOf(lab).moments[0]!.world.now).toBe(2_000);
+test('a second has no list of steps, because it cannot be replayed from the start', async () => {
+  expect(hasSteps(branchOf(await labAt(2_000)))).toBe(false);
 });
 
 test.each(['from=2500&for=4000', 'from=3000&for=4000', 'from=9000&for=4000', 'from=x&for=4000', 'from=1000'])(

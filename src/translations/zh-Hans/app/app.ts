@@ -24,7 +24,6 @@ export const table = translate<typeof appStrings>('app', {
   oneMessage: (name) => name,
   request: (client, number) => zh`${client} 的请求 #${number}`,
   sentence: (text) => (/[。？?]$/.test(text) ? text : `${text}。`),
-  moved: (what, at) => zh`${what} 移至 ${at} ms`,
   commonProperties: {
     linearizability: {
       title: '线性一致性',

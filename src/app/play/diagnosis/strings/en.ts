@@ -30,6 +30,15 @@ const en = {
       : `${key} has no effect with ${other.key}=${other.now}. Set ${other.key}=${other.needed} to use it.`,
   defaultTimeout: (key: string, value: Millis, raised: readonly string[], canWait: boolean) =>
     `A request timed out with the setting ${key} still at its default of ${exactDuration(value)}, although ${joinList(raised)} ${plural(raised.length, 'was', 'were')} raised.${canWait ? ` Raise ${key} too.` : ''}`,
+  unsettled: {
+    title: 'This run does not settle, so it has no conclusion.',
+    lateHeartbeats: (interval: Millis, timeout: Millis) =>
+      `With a heartbeat interval of ${exactDuration(interval)} and an election timeout of ${exactDuration(timeout)}, a server can time out before the next heartbeat arrives. Raise the timeout or shorten the interval.`,
+    requests: (clients: readonly string[]) =>
+      `${joinList(clients)} ${plural(clients.length, 'keeps', 'keep')} sending requests.`,
+    loss: 'The network keeps losing messages.',
+    advice: 'Press “Next round” to watch it, or “Undo” to take back the change.',
+  },
   unworkable: (problem: UnworkableSetting): string => {
     const { setting } = problem;
     switch (problem.kind) {

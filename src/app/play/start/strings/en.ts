@@ -40,7 +40,6 @@ const en = {
     splitsDifferently: (size: number) =>
       `The script was written for a cluster of ${size}, and does not split this one in the same way.`,
     restarted: 'The scenario has started again',
-    withoutActions: 'Your actions were not repeated. Undo brings them back.',
     shortened: 'Part of the script is left out',
     leftOut: (steps: number, size: number) =>
       `${steps === 1 ? 'One step does' : `${steps} steps do`} not fit this cluster. The script was written for a cluster of ${size}.`,

@@ -1,6 +1,6 @@
 /**
- * Flags show manual and planned actions as buttons on the time axis. The user can move one by dragging it, with Shift
- * and the arrow keys, or by typing a time in its menu. The run is then recomputed from that point as a new branch.
+ * Flags show manual and planned actions as buttons on the time axis. The user can move one by dragging it, or with
+ * Shift and the arrow keys, which has the same effect as changing its time in the list of steps.
  */
 import { Flag as FlagIcon } from 'lucide-react';
 import {
@@ -12,10 +12,12 @@ import {
   type Ref,
   type RefObject,
 } from 'react';
-import { isAttached, type Branch } from '#app/run/branch.ts';
+import { canEditSteps } from '#app/play/steps/access.ts';
+import type { Branch } from '#app/run/branch.ts';
 import { joinClauses } from '#base/prose.ts';
 import type { Millis } from '#model/protocol.ts';
-import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
+import { useControl } from '#ui/run/use-controller.ts';
+import { useLab, useStrings } from '#ui/shared/use-lab.ts';
 import type { Diagram } from '#ui/run/timeline/diagram/diagram.ts';
 import { FlagMenu } from './FlagMenu.tsx';
 import type { PlacedFlag } from './flag-places.ts';
@@ -96,7 +98,7 @@ export function Flags({
   );
 }
 
-/** A moved flag becomes a new button on a new branch, so this hook passes the focus on to it. */
+/** A moved flag becomes a new button in the replayed run, so this hook passes the focus on to it. */
 function useMovedFlag(
   container: RefObject<HTMLElement | null>,
   placed: readonly PlacedFlag[],
@@ -161,7 +163,8 @@ function FlagButton({
   const button = useRef<HTMLButtonElement>(null);
   const [flag] = flags;
   const alone = flags.length === 1;
-  const movable = useLabState((state) => (alone && !isAttached(state) ? flag : null));
+  const canEdit = useControl(canEditSteps);
+  const movable = alone && canEdit && flag.error === null ? flag : null;
   const { handlers, onKeyDown: drag, wasDragged } = useFlagDrag(movable, diagram, moving, setMoving, onMove);
   return (
     <>

@@ -64,7 +64,7 @@ export function useFlagDrag(
   const finish = (): void => {
     if (moving !== null && moving.to !== moving.flag.at) {
       onMove(moving.flag.text, moving.to);
-      lab.reschedule(moving.flag.seq, moving.to);
+      void import('#app/play/compare/change-run.ts').then(({ moveStep }) => moveStep(lab, moving.flag.seq, moving.to));
     }
     cancel();
   };

@@ -25,6 +25,14 @@ export const table = translate<typeof diagnosisStrings>('diagnosis', {
       : `${key} 在 ${other.key}=${other.now} 时不起作用。要使用它，请设置 ${other.key}=${other.needed}。`,
   defaultTimeout: (key, value, raised, canWait) =>
     zh`有请求超时了：${raised.join('、')} 已调高，但 ${key} 仍是默认值 ${exactDuration(value)}。${canWait ? `请同时调高 ${key}。` : ''}`,
+  unsettled: {
+    title: '本次运行不会稳定下来，因此没有结论。',
+    lateHeartbeats: (interval, timeout) =>
+      `心跳间隔为 ${exactDuration(interval)}，选举超时为 ${exactDuration(timeout)}，节点可能在下一次心跳到达前就超时。请调高超时，或缩短间隔。`,
+    requests: (clients) => zh`${clients.join('、')} 一直在发送请求。`,
+    loss: '网络一直在丢包。',
+    advice: '点击“下一轮”继续观察，或点击“撤销”取消这次修改。',
+  },
   unworkable: (problem) => {
     const { setting } = problem;
     switch (problem.kind) {

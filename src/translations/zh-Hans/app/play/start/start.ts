@@ -10,7 +10,6 @@ export const table = translate<typeof startStrings>('start', {
     changed: '实验已改变',
     splitsDifferently: (size) => zh`脚本是为 ${size} 个节点的集群编写的，在当前集群中造成的网络分区与原来不同。`,
     restarted: '场景已重新开始',
-    withoutActions: '你的操作没有重放。点击“撤销”可以恢复。',
     shortened: '已略去部分脚本',
     leftOut: (steps, size) => zh`有 ${steps} 步不适用于当前集群。脚本是为 ${size} 个节点的集群编写的。`,
   },

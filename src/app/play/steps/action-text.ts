@@ -1,0 +1,148 @@
+/** Prints and reads the text of the Action field, which uses the page's words, such as `write x = 2 on n3`. */
+import { buttonOf } from '#app/play/compare/clicks.ts';
+import { isCommand, typedCommand } from '#app/play/faults/typed-command.ts';
+import { clientsOf, type Branch } from '#app/run/branch.ts';
+import type { Step } from '#app/run/steps.ts';
+import { planErrorSentence, planLineProblem, suggestRequest } from '#app/share/plan-line-problem.ts';
+import { nodesOf } from '#model/choice-nodes.ts';
+import type { Choice, ChoiceOf } from '#model/choice.ts';
+import { withPlannedClients } from '#model/clients.ts';
+import { printLinks } from '#model/link-text.ts';
+import { PlanSyntaxError } from '#model/plan-syntax-error.ts';
+import { ALL_WRITES, beginsPhrase, joinsRequests, translatePlanLine } from '#model/plan-words.ts';
+import type { NodeId } from '#model/protocol.ts';
+import { sentence, TextError, type Sentence } from '#model/sentence.ts';
+import { assignmentsIn } from '#model/strings/en-phrases.ts';
+import { isVerb, parse, print, readingWithoutExtraWords } from '#model/text.ts';
+import type { Scenario } from '#model/trace.ts';
+import { stepStrings } from './strings/en.ts';
+
+export interface Action {
+  readonly choices: readonly Choice[];
+  /** Set for a request that names no client. Its choice then has the scenario's first client. */
+  readonly anyClient?: boolean;
+}
+
+/** Plan lines begin with a time, which the field does not have. */
+const NO_TIME = '0ms ';
+const SENDER = /^([a-z][\w.,:-]*)(?::\s|：)\s*(.+)$/i;
+const USUAL_REQUEST = /^(?:write|read|propose)(?:\s|$)/i;
+/** Other commands can contain these prepositions themselves, so only `on` names their server. */
+const USUAL_SERVER = /^(.+?)\s+(?:on|at|to|from)\s+(?:the\s+)?([a-z]\S*)$/i;
+const SERVER = /^(.+?)\s+on\s+(?:the\s+)?([a-z]\S*)$/i;
+
+/** The choices that the user sees. Those that only prepare a request, such as placing its client, are left out. */
+export function shownChoices({ choices }: Step): readonly Choice[] {
+  return choices.at(-1)!.type === 'request' ? choices.slice(-1) : choices;
+}
+
+export function printAction(branch: Branch, step: Step): string {
+  if (step.isHeal) return 'heal';
+  const button = buttonOf(step);
+  if (button !== null) return `${button.verb} ${button.node}`;
+  return shownChoices(step)
+    .map((choice) => (choice.type === 'request' ? printRequest(branch, choice) : printFault(choice)))
+    .join('; ');
+}
+
+/** Falls back to the plan's syntax if the words would be read as another request. */
+function printRequest(branch: Branch, request: ChoiceOf<'request'>): string {
+  const { node, to, command } = request;
+  const { servers, clients } = branch.scenario;
+  const assignments = assignmentsIn(command);
+  const words = assignments === null ? command.replace(/^get (?=\S+$)/, 'read ') : `write ${assignments.join(', ')}`;
+  const isSenderImplied = USUAL_REQUEST.test(words) && !servers.includes(node) && clients.length === 1;
+  const server = to === undefined ? '' : ` ${/^read\b/.test(words) ? 'from' : 'on'} ${to}`;
+  const text = `${isSenderImplied ? '' : `${node}: `}${words}${server}`;
+  const read = readRequest(branch, text)?.choices[0];
+  return read?.type === 'request' && read.to === to && read.command === command ? text : print(request);
+}
+
+/** A request of this subject, for the hint below the field. */
+export function exampleRequest(branch: Branch): string | null {
+  const [node] = branch.scenario.clients;
+  const [command] = branch.plugin.commands.examples;
+  return node === undefined || command === undefined ? null : printRequest(branch, { type: 'request', node, command });
+}
+
+function printFault(choice: Choice): string {
+  if (choice.type === 'crash' && choice.lose === ALL_WRITES) return `power failure ${choice.node}`;
+  if (choice.type === 'backup') return `back up ${choice.node}`;
+  if (choice.type === 'mend')
+    return choice.keepsCuts
+      ? `reconnect ${[...new Set(nodesOf(choice))].join()}`
+      : `restore ${printLinks(choice.links)}`;
+  const isInterrupted = 'cut' in choice || 'lose' in choice;
+  if (choice.type === 'fire' && choice.timer === 'election' && !isInterrupted) return `time out ${choice.node}`;
+  if (choice.type === 'restart' && choice.disk !== undefined && !isInterrupted)
+    return `restart ${choice.node} ${choice.disk === 'empty' ? 'with an empty disk' : 'from the backup'}`;
+  return print(choice);
+}
+
+/** Also accepts plan lines without their time. Returns what is wrong with the text if it is not a valid action. */
+export function readAction(branch: Branch, typed: string): Action | Sentence {
+  const { plugin } = branch;
+  const text = typed.trim();
+  if (text === '') return sentence((language) => stepStrings[language].errors.noAction);
+  const scenario = { ...branch.scenario, clients: clientsOf(branch) };
+  try {
+    const request = readRequest(branch, text);
+    if (request === null && joinsRequests(text)) return sentence((language) => stepStrings[language].errors.oneRequest);
+    const action = request ?? { choices: splitActions(text).map((part) => readLine(scenario, part)) };
+    const withClients = withPlannedClients(
+      plugin.protocol,
+      scenario,
+      action.choices.map((choice) => [0, choice]),
+    );
+    const problems = action.choices.map((choice) => planLineProblem(plugin, withClients, choice));
+    return problems.find((problem) => problem !== null) ?? action;
+  } catch (error) {
+    if (!(error instanceof TextError)) throw error;
+    return suggestRequest(plugin, scenario, NO_TIME + text) ?? planErrorSentence(error, plugin, scenario);
+  }
+}
+
+/** A request's command can contain semicolons itself. */
+function splitActions(text: string): readonly string[] {
+  return /^(?:hold )?request\s/.test(text) ? [text] : text.split(/\s*;\s*(?=\S)/);
+}
+
+function readLine(scenario: Scenario, text: string): Choice {
+  if (text.startsWith('hold request ')) return parse(text);
+  const line = translatePlanLine(NO_TIME + text, scenario);
+  const reading = readingWithoutExtraWords(line);
+  if (reading !== null) throw new PlanSyntaxError((say) => say.extraWords(reading.slice(NO_TIME.length)));
+  return parse(line.slice(NO_TIME.length));
+}
+
+/** Reads `[sender:] command [on server]`, where the command is typed as in the Request dialog. Returns null for any other text. */
+function readRequest({ plugin: { commands }, scenario }: Branch, text: string): Action | null {
+  const [, sender, rest = text] = SENDER.exec(text) ?? [];
+  const isUsual = USUAL_REQUEST.test(rest);
+  const [, words = rest, to] = (isUsual ? USUAL_SERVER : SERVER).exec(rest) ?? [];
+  const translated = isUsual ? inPlanWords(words) : null;
+  const command = translated !== null && isCommand(commands, translated) ? translated : typedCommand(commands, words);
+  const node: NodeId | undefined = sender ?? scenario.clients[0];
+  const isRequest = sender !== undefined || (isCommand(commands, command) && (isUsual || !mayBeFault(commands, words)));
+  if (node === undefined || !isRequest) return null;
+  return {
+    choices: [{ type: 'request', node, command, ...(to !== undefined && { to }) }],
+    anyClient: sender === undefined,
+  };
+}
+
+/** A user's own protocol may take any text as a command, so it would otherwise receive `write x = 1` as it is. */
+function inPlanWords(words: string): string {
+  const writes = /^write\s+(.+)$/i.exec(words)?.[1]?.split(/\s*[,;]\s*(?=[^\s=]+\s*=)/);
+  const puts = writes?.map((write) => /^([^\s=]+)\s*=\s*(\S+)$/.exec(write));
+  if (puts?.every((put) => put !== null)) return puts.map(([, key, value]) => `put ${key} ${value}`).join('; ');
+  return words.replace(/^read\s+(?=\S+$)/i, 'get ').replace(/^propose/i, 'propose');
+}
+
+/** If the protocol takes any text as a command, even a misspelt fault would be a valid request. */
+function mayBeFault(commands: Branch['plugin']['commands'], words: string): boolean {
+  const verb = words.split(/\s/)[0]!.toLowerCase();
+  return (
+    isVerb(verb) || beginsPhrase(verb) || /^(?:isolate|reconnect)$/.test(verb) || isCommand(commands, 'no such command')
+  );
+}
