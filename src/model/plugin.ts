@@ -96,6 +96,8 @@ export interface ProtocolPlugin<S = unknown, M = unknown, D = unknown, G = unkno
   readonly questions?: () => Promise<Questioner>;
   /** Present if the settings can list the first members. The other servers are then spare. */
   readonly founders?: Founders;
+  /** The servers among which the keys are divided, if that depends on the size of the cluster. */
+  readonly keyOwners?: (env: Env) => readonly NodeId[];
   /** Loads what completes, checks and edits the initial disks. */
   readonly startModel?: () => Promise<StartModel>;
   /** Loads explanations of the terms in the plugin's headings and labels. */

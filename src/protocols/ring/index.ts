@@ -48,6 +48,7 @@ export default definePlugin({
   commands: ringCommands,
   actions: ringActions,
   founders: ringFounders,
+  keyOwners: ({ servers }) => servers,
   // What a get may return depends on what its client has seen, which the properties check.
   guarantee: () => 'convergent',
   randomTests: async () => (await import('./verify/random-tests.ts')).ringTests,

@@ -11,6 +11,7 @@ import { THREE_PHASE_SCENARIOS } from './scenarios/scenarios.ts';
 import { THREE_PHASE_NOTES } from './node/notes.ts';
 import { THREE_PHASE_RULES, threePhaseSearch } from './verify/rules.ts';
 import { threePhase } from './three-phase.ts';
+import { ownersIn } from './node/settings.ts';
 import { SITE_TIMERS } from './node/state.ts';
 import { threePhaseActions } from './view/actions.ts';
 import { threePhaseReport, threePhaseView } from './view/view.ts';
@@ -36,6 +37,7 @@ export default definePlugin({
   stageView: async () => (await import('./view/stage.ts')).threePhaseStageView,
   guides: async () => (await import('./scenarios/guides.ts')).threePhaseGuides,
   glossary: async () => (await import('./strings/glossary.ts')).threePhaseGlossary,
+  keyOwners: ownersIn,
   timers: timersOf(SITE_TIMERS),
   report: threePhaseReport,
   search: threePhaseSearch,

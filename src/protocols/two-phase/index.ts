@@ -11,6 +11,7 @@ import { TWO_PHASE_SCENARIOS } from './scenarios/scenarios.ts';
 import { TWO_PHASE_NOTES } from './node/notes.ts';
 import { TWO_PHASE_RULES, twoPhaseSearch } from './verify/rules.ts';
 import { twoPhase } from './two-phase.ts';
+import { participantsIn } from './node/settings.ts';
 import { TIMERS } from './node/state.ts';
 import { twoPhaseActions } from './view/actions.ts';
 import { twoPhaseReport, twoPhaseView } from './view/view.ts';
@@ -35,6 +36,7 @@ export default definePlugin({
   stageView: async () => (await import('./view/stage.ts')).twoPhaseStageView,
   guides: async () => (await import('./scenarios/guides.ts')).twoPhaseGuides,
   glossary: async () => (await import('./strings/glossary.ts')).twoPhaseGlossary,
+  keyOwners: participantsIn,
   timers: timersOf(TIMERS),
   report: twoPhaseReport,
   search: twoPhaseSearch,

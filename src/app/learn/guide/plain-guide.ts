@@ -131,7 +131,7 @@ function* findSequel(
   const whole = yield* playGuidedRun({ ...guided, violates: null });
   const rounds = new Reading(voice, whole.moments[0]!).whole(whole);
   const main = Math.max(seq, rounds.find(({ key }) => key === 'event')?.to ?? 0);
-  const repaired = yield* playWithRule(guided.plugin, guided.trace, rule, guided.until);
+  const repaired = yield* playWithRule(guided, rule);
   const repairedRounds = new Reading({ ...voice, scenario: repaired.scenario }, repaired.moments[0]!).whole(repaired);
   return {
     without: [...(main > seq ? [{ when: `event ${main}`, say: '' }] : []), ...stopAtEnd(rounds, main)],
@@ -159,7 +159,7 @@ function* missing(guided: GuidedRun, branch: Branch, language: Language): Genera
   const { plugin, trace, violates } = guided;
   const rule = missedRule(guided);
   if (rule === null) return null;
-  const ruled = yield* playWithRule(plugin, trace, rule, branch.moments.at(-1)!.world.now);
+  const ruled = yield* playWithRule({ plugin, trace, until: branch.moments.at(-1)!.world.now }, rule);
   const has = ({ checkStates }: Branch, list: 'violated' | 'excused'): boolean =>
     checkStates.at(-1)![list].some(({ property }) => property === violates);
   // A failure that was not guaranteed in either run is not the one that the rule prevents.

@@ -1,10 +1,11 @@
 /** Simulates runs that have no written guide, and replays their choices with a rule on. */
-import { apply } from '#kernel/kernel.ts';
-import { permittedScript, scriptScheduler, clockScheduler, type Scheduler } from '#kernel/schedule.ts';
+import { carriedMoments } from '#app/play/compare/carry-over.ts';
+import { simulate } from '#app/run/simulate.ts';
+import { scriptScheduler, clockScheduler } from '#kernel/schedule.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { ScenarioPreset } from '#model/scenario-preset.ts';
 import type { Millis, RuleId } from '#model/protocol.ts';
-import type { Scenario, Trace } from '#model/trace.ts';
+import type { Trace } from '#model/trace.ts';
 import type { Moment } from '#model/world.ts';
 import { extend, firstBranch, type Branch } from '#app/run/branch.ts';
 import { varied } from './variation.ts';
@@ -20,6 +21,8 @@ export interface GuidedRun {
   readonly violates: string | null;
 }
 
+type Repeatable = Omit<GuidedRun, 'violates'>;
+
 export function guidedRun(plugin: ProtocolPlugin, { scenario, until, violates }: ScenarioPreset): GuidedRun {
   return { plugin, trace: { version: 1, scenario, script: [], length: 0 }, until, violates };
 }
@@ -27,58 +30,37 @@ export function guidedRun(plugin: ProtocolPlugin, { scenario, until, violates }:
 /** Plays the run up to its violation or its end. Yields after each event. */
 export function* playGuidedRun({ plugin, trace, until, violates }: GuidedRun): Generator<undefined, Branch> {
   const { scenario, script, length } = trace;
-  return yield* living(
-    plugin,
-    scenario,
-    scriptScheduler(script, clockScheduler(scenario)),
-    until,
-    ({ moments, checkStates }) =>
-      length > 0 ? moments.length > length : checkStates.at(-1)!.violated.some(({ property }) => property === violates),
-  );
-}
-
-/** Replays the same choices up to the same time, with a rule on. */
-export function playWithRule(
-  plugin: ProtocolPlugin,
-  trace: Trace,
-  rule: RuleId,
-  until: Millis,
-): Generator<undefined, Branch> {
-  return playPermitted(plugin, { ...trace, scenario: varied(trace.scenario, `rule ${rule} on`) }, until);
-}
-
-/** Replays choices from another run, skipping those that are not possible in this one. */
-export function* playPermitted(
-  plugin: ProtocolPlugin,
-  { scenario, script }: Trace,
-  until: Millis,
-): Generator<undefined, Branch> {
-  const branch = yield* living(
-    plugin,
-    scenario,
-    permittedScript(plugin.protocol, scenario, script),
-    until,
-    () => false,
-  );
-  return { ...branch, script: script.filter(([seq, , choice]) => branch.moments[seq + 1]?.choice === choice) };
-}
-
-function* living(
-  plugin: ProtocolPlugin,
-  scenario: Scenario,
-  scheduler: Scheduler,
-  until: Millis,
-  ends: (branch: Branch) => boolean,
-): Generator<undefined, Branch> {
   const branch = firstBranch(plugin, scenario);
-  while (!ends(branch)) {
-    const { world } = branch.moments.at(-1)!;
-    const next = scheduler(world);
-    if (next === null || Math.max(next[0], world.now) > until) break;
-    extend(branch, apply(plugin.protocol, scenario, world, next[1], next[0]));
+  const scheduler = scriptScheduler(script, clockScheduler(scenario));
+  for (const moment of simulate(branch, branch.moments[0]!.world, scheduler)) {
+    if (moment.world.now > until) break;
+    extend(branch, moment);
+    const { violated } = branch.checkStates.at(-1)!;
+    if (length > 0 ? moment.world.seq >= length : violated.some(({ property }) => property === violates)) break;
     yield;
   }
   return branch;
+}
+
+/** Repeats the actions of a guided run up to `until`, with a rule on. */
+export function playWithRule(guided: Repeatable, rule: RuleId): Generator<undefined, Branch> {
+  return playVariation(guided, `rule ${rule} on`);
+}
+
+/** Repeats the actions of a guided run on a variation of its scenario, in the same way as the Rules drawer. */
+export function* playVariation({ plugin, trace, until }: Repeatable, variation: string): Generator<undefined, Branch> {
+  const length = (trace.script.at(-1)?.[0] ?? -1) + 1;
+  const original =
+    length === 0
+      ? firstBranch(plugin, trace.scenario)
+      : yield* playGuidedRun({ plugin, trace: { ...trace, length }, until, violates: null });
+  const branch = firstBranch(plugin, varied(trace.scenario, variation));
+  const moments = carriedMoments({ ...original, script: [...trace.script] }, branch, { until });
+  for (let next = moments.next(); ; next = moments.next()) {
+    if (next.done === true) return { ...branch, script: [...next.value.trace.script] };
+    extend(branch, next.value);
+    yield;
+  }
 }
 
 /** Yields the events at which two runs differ, for as long as they make the same choices. */

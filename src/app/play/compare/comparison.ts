@@ -12,11 +12,11 @@ import { whyOf } from '#app/play/stepping/why-state.ts';
 import type { TimelineState } from '#app/screen/timeline.ts';
 import type { Millis } from '#model/protocol.ts';
 import { print } from '#model/text.ts';
-import { explainRefusal } from '#model/strings/strings.ts';
 import { setupAfter } from './changed-setup.ts';
 import { differences, type Difference } from './differences.ts';
 import { concludePair, type PairEnding } from './ending.ts';
 import { LETTERS, mapPair, otherSide, SIDES, type Pair, type Side } from './pair.ts';
+import { explainMiss } from './outcome-text.ts';
 import { PairedRounds } from './paired-rounds.ts';
 import { PairedRuns } from './paired-runs.ts';
 import { comparisonStrings } from './strings/en.ts';
@@ -97,7 +97,7 @@ export class Comparison {
           labs[0].showProblem({
             kind: 'choice',
             title: problems.onlyIn(print(choice), LETTERS[otherSide(side)]),
-            detail: problems.notIn(LETTERS[side], why === null ? null : explainRefusal(why, language)),
+            detail: problems.notIn(LETTERS[side], explainMiss(why, language)),
           });
         },
       },

@@ -26,15 +26,19 @@ export function explainNote(note: StepNote, language: Language): string {
   const { notes } = outcomeStrings[language];
   switch (note.kind) {
     case 'waited':
-      return notes.waited(note.by);
+      return notes.waited(note.by, note.source === 'plan');
     case 'role':
       return notes.role(note.node, note.leads);
     case 'status':
       return notes.status(note.node, note.status);
     case 'side':
-      return notes.side(note.node, note.hasMajority);
+      return notes.side(note.node, note.size, note.total);
     case 'split':
-      return notes.split(note.sides, note.hasMajority);
+      return notes.split(note.sizes);
+    case 'leader-side':
+      return notes.leaderSide(note.node, note.size, note.total);
+    case 'leaderless':
+      return notes.leaderless;
     case 'keys':
       return notes.keys(note.servers);
   }

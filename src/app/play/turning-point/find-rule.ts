@@ -51,7 +51,7 @@ const behaviourIn = ({ world, effects }: Moment): string =>
   JSON.stringify([world.now, effects.filter(({ type }) => type !== 'note')]);
 
 async function firstDiffersAt(run: Branch, scenario: Scenario, event: number, pause: Pause): Promise<boolean> {
-  for (const moment of carriedMoments(run, { ...run, scenario }, event)) {
+  for (const moment of carriedMoments(run, { ...run, scenario }, { maxEvents: event })) {
     const { seq } = moment.world;
     if (behaviourIn(moment) !== behaviourIn(run.moments[seq]!)) return seq === event;
     if (seq === event) break;

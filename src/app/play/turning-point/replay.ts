@@ -17,7 +17,10 @@ export async function replayWith(
   pause: Pause,
 ): Promise<Branch> {
   const replay = firstBranch(run.plugin, scenario);
-  const moments = carriedMoments({ ...run, script }, replay, run.moments.length + MOST_FURTHER_EVENTS, extraTime);
+  const moments = carriedMoments({ ...run, script }, replay, {
+    maxEvents: run.moments.length + MOST_FURTHER_EVENTS,
+    ...(extraTime > 0 && { until: run.moments.at(-1)!.world.now + extraTime }),
+  });
   for (;;) {
     const next = moments.next();
     if (next.done === true) return { ...replay, script: [...next.value.trace.script] };

@@ -47,7 +47,7 @@ sweep(SAMPLED)(
     expect(arrivalsIn(branch, stops).map(({ index }) => index)).toEqual(stops.map((_, index) => index));
     expect(arrivalsIn(branch, stops).at(-1)!.seq).toBe(last);
     expect(tasks.map(({ solution }) => solution)).toEqual([`rule ${rule} on`]);
-    const ruled = result(playWithRule(plugin!, guided.trace, rule, now));
+    const ruled = result(playWithRule({ ...guided, until: now }, rule));
     expect(arrivalsIn(ruled, tasks[0]!.stops)).toHaveLength(tasks[0]!.stops.length);
     expect(ruled.checkStates.at(-1)!.violated.filter((verdict) => verdict.property === property)).toEqual([]);
     expect(end.saw[1]).toContain(strings.properties[property]?.title ?? '');

@@ -1,4 +1,4 @@
-import { formatNumber, plural } from '#base/english.ts';
+import { formatNumber, joinList, plural } from '#base/english.ts';
 import type { NodeStatus } from '#model/ids.ts';
 import { defineStrings } from '#model/language.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
@@ -14,16 +14,20 @@ const en = {
     notUnderstood: 'this cluster has no such node or command',
   },
   notes: {
-    waited: (time: Millis) => `Waited ${formatNumber(time)} ms for a leader. Later steps moved with it.`,
+    waited: (time: Millis, isScript: boolean) =>
+      `Waited ${formatNumber(time)} ms for a leader. ${isScript ? 'The rest of the script' : 'Your later steps'} moved with it.`,
     role: (node: NodeId, leads: boolean) =>
       leads ? `${node} is now the leader here.` : `${node} is no longer the leader here.`,
     status: (node: NodeId, status: NodeStatus) => `${node} is now ${STATUSES[status]} at this point.`,
-    side: (node: NodeId, hasMajority: boolean) =>
-      hasMajority ? `${node} is now on the majority’s side.` : `${node} is now cut off from a majority.`,
-    split: (sides: number, hasMajority: boolean): string =>
-      sides === 1
+    side: (node: NodeId, size: number, total: number) =>
+      `${node} is now on a side with ${size} of the ${total} servers.`,
+    leaderSide: (node: NodeId, size: number, total: number) =>
+      `This now leaves the leader, ${node}, on a side with ${size} of the ${total} servers.`,
+    split: (sizes: readonly number[]): string =>
+      sizes.length === 1
         ? 'The cluster is now in one piece after this step.'
-        : `This now leaves ${sides} sides, and ${hasMajority ? 'one' : 'none'} of them has a majority.`,
+        : `This now leaves sides of ${joinList(sizes.map(String))} servers.`,
+    leaderless: 'There is now no leader at this point.',
     keys: (servers: number) => `With ${servers} ${plural(servers, 'server')}, keys belong to other servers.`,
   },
 };

@@ -112,7 +112,7 @@ export const table = translate<typeof comparisonStrings>('comparison', {
   },
   problems: {
     onlyIn: (choice, run) => zh`“${choice}”只在 ${run} 中执行了。`,
-    notIn: (run, why) => (why === null ? zh`${run} 中没有对应的消息、节点或命令。` : zh`在 ${run} 中：${why}`),
+    notIn: (run, why) => zh`在 ${run} 中：${why}`,
     notAll: '部分操作无法重现。',
     leftOut: (run, lines) => zh`以下操作在 ${run ?? '新的运行'} 中无法执行，已跳过：${quoteLines(lines)}。`,
     cutShort: '无法完整重放本次运行',

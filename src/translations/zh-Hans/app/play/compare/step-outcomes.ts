@@ -13,14 +13,16 @@ export const table = translate<typeof outcomeStrings>('step-outcomes', {
     notUnderstood: '此集群没有这样的节点或命令',
   },
   notes: {
-    waited: (time) => `为等待 Leader 推迟了 ${formatNumber(time)} ms，后续步骤随之顺延。`,
+    waited: (time, isScript) =>
+      `为等待 Leader 推迟了 ${formatNumber(time)} ms，${isScript ? '脚本的其余部分' : '你的后续步骤'}随之顺延。`,
     role: (node, leads) => (leads ? zh`${node} 此时已是 Leader。` : zh`${node} 此时不再是 Leader。`),
     status: (node, status) => zh`${node} 此时${STATUSES[status]}。`,
-    side: (node, hasMajority) => (hasMajority ? zh`${node} 现在位于多数派一侧。` : zh`${node} 现在无法连通多数派。`),
-    split: (sides, hasMajority) =>
-      sides === 1
-        ? '现在这一步之后集群是连通的。'
-        : `现在这一步之后集群分成 ${sides} 部分，${hasMajority ? '其中一部分构成多数派' : '都不构成多数派'}。`,
+    side: (node, size, total) => zh`现在 ${node} 所在的一侧有 ${size} 个节点（共 ${total} 个）。`,
+    leaderSide: (node, size, total) =>
+      zh`现在这一步之后，Leader ${node} 所在的一侧有 ${size} 个节点（共 ${total} 个）。`,
+    split: (sizes) =>
+      sizes.length === 1 ? '现在这一步之后集群是连通的。' : `现在这一步之后，各侧分别有 ${sizes.join('、')} 个节点。`,
+    leaderless: '现在此时没有 Leader。',
     keys: (servers) => `集群有 ${servers} 个节点时，键归属于其他节点。`,
   },
 });
