@@ -55,6 +55,11 @@ export const PARTS: readonly Part[] = [
     load: () => import('./rounds.ts'),
   },
   {
+    name: 'steps',
+    description: 'cost of editing a step, in replays of the same run, at 5,000 and 50,000 events',
+    load: () => import('./steps.ts'),
+  },
+  {
     name: 'ask',
     description: 'share of questions about random states that get an answer, and its cost in Raft events',
     load: () => import('./ask.ts'),

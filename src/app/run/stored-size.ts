@@ -33,10 +33,12 @@ function bytesUpTo(moments: readonly Moment[], last: number): number {
   return total;
 }
 
+type Stored = Pick<Branch, 'scenario' | 'moments'> & Partial<Pick<Branch, 'parent'>>;
+
 /** Whether the run's states take up the allowed memory. The part that a branch shares with its parent counts once. */
-export function storesTooMuch(branches: readonly Branch[]): boolean {
+export function storesTooMuch(branches: readonly Stored[]): boolean {
   if (!isOwnName(branches[0]!.scenario.protocol)) return false;
-  const ownBytes = ({ moments, parent }: Branch): number =>
+  const ownBytes = ({ moments, parent }: Stored): number =>
     bytesUpTo(moments, moments.length - 1) - bytesUpTo(moments, Math.min(parent?.seq ?? 0, moments.length - 1));
   return branches.reduce((sum, branch) => sum + ownBytes(branch), 0) > MAX_STORED_MB * 1_000_000;
 }

@@ -25,7 +25,12 @@ export interface Replayed {
  * Yields each moment, starting with the initial one, so that the caller can show progress. Returns the result of the
  * replay.
  */
-export function* replaying(plugin: ProtocolPlugin, { trace, checksum, origin }: Shared): Generator<Moment, Replayed> {
+export function* replaying(plugin: ProtocolPlugin, shared: Shared): Generator<Moment, Replayed> {
+  const { trace, checksum, origin, moments } = shared;
+  if (moments !== undefined) {
+    yield* moments;
+    return { trace, loadError: null };
+  }
   const { scenario, script, length } = trace;
   let refused: LoadError | null = null;
   const lines = new Map(script.map((line, index) => [line[0], index]));

@@ -1,15 +1,15 @@
 /** Judges whether a repeated step means the same as the original, from the two runs alone and without the engine's rules. */
+import type { Setup } from '#app/play/compare/counterpart.ts';
 import { rosterOf, viewOf } from '#app/plugins/plugin-view.ts';
-import type { Branch } from '#app/run/branch.ts';
 import { groupsOf, isCut } from '#app/run/sides.ts';
 import type { Repeated } from '#app/run/steps.ts';
 import { leaderOf } from '#kernel/plan.ts';
 import { nodesOf } from '#model/choice-nodes.ts';
 import type { Choice } from '#model/choice.ts';
 import type { NodeId } from '#model/protocol.ts';
-import type { World } from '#model/world.ts';
+import type { Moment, World } from '#model/world.ts';
 
-type Run = Pick<Branch, 'plugin' | 'scenario' | 'moments'>;
+type Run = Setup & { readonly moments: readonly Moment[] };
 
 /** The same meaning is the same action on servers with the same role, status and side of the majority. */
 export function keepsMeaning(original: Run, run: Run, { step, seq, choices }: Repeated): boolean {

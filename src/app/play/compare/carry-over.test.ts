@@ -15,7 +15,7 @@ import { carryOver, carryOverTo } from './carry-over.ts';
 import { clicksOf } from './clicks.ts';
 import { explainMiss, explainNote } from './outcome-text.ts';
 import { resizeScenario } from './resize-scenario.ts';
-import { keepOutcome, planOfSteps, stepsOf } from './step-list.ts';
+import { keepOutcome, stepsOf } from './step-list.ts';
 
 /** A cluster in which `leader` wins the first election, if it is given. */
 function cluster(servers: number, leader: string | null, plugin: ProtocolPlugin = raft): Branch {
@@ -186,12 +186,9 @@ describe('a plan in a resized cluster', () => {
     expect(printPlan(plan.slice(1))).toBe('100ms cut n1>n2,n1>n3,n1>n4,n1>n5\n110ms mend n1>n2');
   });
 
-  test('lists a line that does not fit, and an edit keeps it out of the plan', async () => {
+  test('gives a line to the most similar server if none has the role, and says so', async () => {
     const scenario = await resize(5, '20 fire n1 election; 100 crash n3; 101 crash n4; 102 crash n5', 3);
-    const steps = stepsOf(firstBranch(raft, scenario));
-    expect(steps.at(-1)).toMatchObject({ at: 102, source: 'plan', miss: { kind: 'no-part', node: 'n5' } });
-    const plan = planOfSteps(steps.slice(1));
-    expect(printPlan(plan)).toBe('100ms crash n3\n101ms crash n2');
-    expect(stepsOf(firstBranch(raft, { ...scenario, plan }))).toHaveLength(3);
+    const last = stepsOf(firstBranch(raft, scenario)).at(-1);
+    expect(last).toMatchObject({ choices: [parse('crash n1')], notes: [{ kind: 'role', node: 'n1', leads: true }] });
   });
 });

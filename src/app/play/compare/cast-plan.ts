@@ -65,7 +65,10 @@ function namesServers(choice: Choice, { scenario }: Setup): boolean {
   return words.some((word) => scenario.servers.includes(word));
 }
 
-/** Plays both runs up to the line, and the resized one further if it has to wait for a leader. */
+/**
+ * Plays both runs up to the line, and the resized one further if it has to wait for a leader. If no server gets the right
+ * role, the line goes to the most similar one, because the rest of a script usually depends on it.
+ */
 function* findLine(
   [at, choice]: Planned,
   delay: Millis,
@@ -74,17 +77,17 @@ function* findLine(
   cast: Cast,
 ): Generator<undefined, Planned | Miss> {
   yield* from.playUntil(at);
-  const start = to.world;
+  yield* to.playUntil(at + delay);
+  const casting = { from: from.situation, to: to.situation, cast };
   for (let waited = 0; waited <= LEADER_WAIT_MS; waited += RETRY_MS) {
     yield* to.playUntil(at + delay + waited);
-    const found = recastLine(choice, { from: from.situation, to: to.situation, cast });
+    const found = recastLine(choice, { ...casting, to: to.situation });
     if (!('kind' in found)) return [at + delay + waited, found];
-    if (found.kind === 'no-leader') continue;
-    to.world = start;
-    return found;
+    if (found.kind !== 'no-leader') break;
   }
-  to.world = start;
-  return { kind: 'no-leader' };
+  to.world = casting.to.world;
+  const similar = recastLine(choice, { ...casting, ignoresLeader: true });
+  return 'kind' in similar ? similar : [at + delay, similar];
 }
 
 /** A name such as `leader` stays in the line, so that it still applies after other changes. */
@@ -94,7 +97,8 @@ function recastLine(choice: Choice, casting: Casting): Choice | Miss {
     withLeaderName(plugin.protocol, scenario, world, choice);
   const hasLeader = (at: Situation): boolean => !nodesOf(resolve(at)).includes(LEADER);
   // A request has its own ways of waiting.
-  if (choice.type !== 'request' && hasLeader(from) && !hasLeader(to)) return { kind: 'no-leader' };
+  if (choice.type !== 'request' && hasLeader(from) && !hasLeader(to))
+    return casting.ignoresLeader && !namesServers(choice, from) ? choice : { kind: 'no-leader' };
   if (!namesServers(choice, from)) return choice;
   if (choice.type !== 'partition' || !nodesOf(choice).includes(LEADER) || !hasLeader(from))
     return recast(choice, casting);

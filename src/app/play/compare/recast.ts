@@ -20,6 +20,8 @@ export interface Casting {
   readonly from: Situation;
   readonly to: Situation;
   readonly cast: Cast;
+  /** Lets a follower stand in for the leader, or the reverse, if there is no better match. */
+  readonly ignoresLeader?: boolean;
 }
 
 export function recast(choice: Choice, casting: Casting): Choice | Miss {
@@ -41,12 +43,13 @@ export function recast(choice: Choice, casting: Casting): Choice | Miss {
 const UNCHANGED: Miss = { kind: 'unchanged' };
 
 /** Gives each server among `nodes` a partner, or says why it has none. A repair does not care who leads. */
-export function matchTargets(nodes: Nodes, isRepairing: boolean, { from, to, cast }: Casting): Miss | null {
+export function matchTargets(nodes: Nodes, isRepairing: boolean, casting: Casting): Miss | null {
+  const { from, to, cast, ignoresLeader = isRepairing } = casting;
   const targets = nodes.filter((id) => from.scenario.servers.includes(id));
   cast.match(from, to, targets);
   const unmatched = targets.find((id) => {
     const partner = cast.partnerOf(id);
-    return partner === undefined || (!isRepairing && leads(from, id) !== leads(to, partner));
+    return partner === undefined || (!ignoresLeader && leads(from, id) !== leads(to, partner));
   });
   if (unmatched === undefined) return null;
   const hasLeader = to.scenario.servers.some((id) => leads(to, id));
@@ -75,7 +78,7 @@ export function isolatedBy(choice: Choice, { scenario, world }: Situation): Node
 }
 
 /** The leader stays on its side, no side becomes empty, and the same side has the majority if the size allows that. */
-function recastPartition(choice: Partition, { from, to, cast }: Casting): Partition | Miss {
+function recastPartition(choice: Partition, { from, to, cast, ignoresLeader }: Casting): Partition | Miss {
   const sides = choice.groups.map((group) => membersAmong(from, group));
   const majority = sides.findIndex((side) => isMajority(from, side));
   const leaders = sides.flat().filter((id) => leads(from, id));
@@ -84,7 +87,8 @@ function recastPartition(choice: Partition, { from, to, cast }: Casting): Partit
   cast.match(from, to, [...leaders, ...singles], [...onePerSide, ...(sides[majority] ?? [])]);
   const partnersOf = (nodes: Nodes): NodeId[] =>
     nodes.flatMap((id) => (from.scenario.servers.includes(id) ? (cast.partnerOf(id) ?? []) : id));
-  if (leaders.length > 0 && !partnersOf(leaders).some((id) => leads(to, id))) return { kind: 'no-leader' };
+  const lacksLeader = leaders.length > 0 && !partnersOf(leaders).some((id) => leads(to, id));
+  if (lacksLeader && !ignoresLeader) return { kind: 'no-leader' };
 
   const groups = choice.groups.map(partnersOf);
   const sizeOf = (group: Nodes): number => membersAmong(to, group).length;

@@ -10,10 +10,11 @@ import { envOf } from '#kernel/initial-world.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Plain } from '#model/protocol.ts';
 import { sentence, type Sentence } from '#model/sentence.ts';
+import { printPlan } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';
 import { castPlan } from './cast-plan.ts';
 import { isResized } from './cast.ts';
-import { planOfLines } from './step-list.ts';
+import { keepMissedLines, missedLinesOf, planOfLines } from './step-list.ts';
 
 /**
  * The plan's lines keep their roles, and `stepsOf` lists what became of each. The roles are those that the servers have
@@ -29,7 +30,14 @@ export async function resizeScenario(
   if (!('servers' in resized) || !isResized({ plugin, scenario }, { plugin, scenario: resized })) return resized;
   // Settings that list the members give out the roles themselves, and the plan has followed them.
   if (listsMembers(plugin, scenario)) return resized;
-  return { ...resized, plan: planOfLines(await inSlices(castPlan({ plugin, scenario: planned }, resized))) };
+  const plan = planOfLines(await inSlices(castPlan({ plugin, scenario: planned }, resized)));
+  keepMissedLines(plan, missedLinesOf(planned.plan));
+  return { ...resized, plan };
+}
+
+/** The lines that `resizeScenario` had to leave out. */
+export function leftOutLinesOf({ plan }: Scenario): readonly string[] {
+  return missedLinesOf(plan).map(({ at, choices }) => printPlan([[at, choices[0]!]]));
 }
 
 /** New servers start empty. If no run could produce that state, they get a copy of another server's disk. */
