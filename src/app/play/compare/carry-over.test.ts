@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { planOf } from '#app/play/steps/plan-text.ts';
 import { firstBranch, type Branch } from '#app/run/branch.ts';
 import { playAction, playOn } from '#app/run/simulate.ts';
 import type { Repeated, Step } from '#app/run/steps.ts';
@@ -119,6 +120,13 @@ describe('an edit', () => {
     const first = await edit(cluster(3, 'n1'), [typed(100, 'crash n2,n3')]);
     expect((await edit(first.run, clicksOf(first.run))).outcomes).toEqual(['crash n2; crash n3']);
   });
+});
+
+test('a copied plan is exact although Heal resumes a server whose timers are overdue', async () => {
+  const run = click(cluster(3, 'n1'), '100 pause n2; 110 cut n1-n3; 900 crash n3');
+  for (const line of ['resume n2', 'restart n3', 'heal']) playAction(run, [900, parse(line)]);
+  const { lines, isExact } = await planOf(playOn(run, 1_200));
+  expect([lines.at(-1), isExact]).toEqual(['900ms resume n2', true]);
 });
 
 describe('a new size', () => {
