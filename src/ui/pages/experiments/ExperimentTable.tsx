@@ -42,13 +42,13 @@ function useColumns(
   useEffect(() => {
     if (next === undefined || plugin === null) return undefined;
     const stop = new AbortController();
-    const done = (column: Column | null): void => {
+    const show = (column: Column | null): void => {
       if (column === null) return;
       played.set(suite, new Map(played.get(suite)).set(next, column));
       setColumns(played.get(suite)!);
     };
     // The timer lets the browser draw between two columns, even if each fits in one slice.
-    setTimeout(() => void inSlices(columnOf(suite, plugin, next), stop.signal).then(done), 0);
+    setTimeout(() => void inSlices(columnOf(suite, plugin, next), stop.signal).then(show), 0);
     return () => stop.abort();
   }, [suite, next, plugin]);
   return columns;
