@@ -1,12 +1,14 @@
 /** @module-tag slow */
 import { expect, test } from 'vitest';
 import type { Lab } from '#app/lab.ts';
-import { changeRun } from '#app/play/compare/change-run.ts';
+import { changeRun, changeSteps } from '#app/play/compare/change-run.ts';
+import { stepsOf } from '#app/play/compare/step-list.ts';
+import { repeatSteps } from '#app/play/steps/edit.ts';
 import { controllerOf } from '#app/play/stepping/controller.ts';
 import { openingScenario } from '#model/scenario-preset.ts';
 import { parse } from '#model/text.ts';
 import raft from '#protocols/raft/index.ts';
-import { playToConclusion, submitStep } from '#testing/edited-steps.ts';
+import { branchOf, playToConclusion, submitStep } from '#testing/edited-steps.ts';
 import { idleLab } from '#testing/idle-lab.ts';
 
 const { scenario } = openingScenario(raft);
@@ -41,6 +43,14 @@ test('traffic that never stops is named as the reason', async () => {
     time: 1_500,
     problem: { detail: expect.stringMatching(/^c1 keeps sending requests\. Press/) },
   });
+});
+
+test('a line of the script that is repeated many times does not make the run look endless', async () => {
+  const lab = await idleLab(raft, scenario);
+  await playToConclusion(lab);
+  const edit = repeatSteps(stepsOf(branchOf(lab)), 0, 0, { count: '30', interval: '200 ms' });
+  await changeSteps(lab, 'steps' in edit ? edit.steps : []);
+  expect([branchOf(lab).scenario.plan.length, controllerOf(lab).isConcluded]).toEqual([31, true]);
 });
 
 test.each([200, 20_000])('with an election timeout of %i ms, the run concludes without a notice', async (timeout) => {

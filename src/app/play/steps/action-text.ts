@@ -11,7 +11,7 @@ import { printLinks } from '#model/link-text.ts';
 import { PlanSyntaxError } from '#model/plan-syntax-error.ts';
 import { ALL_WRITES, beginsPhrase, joinsRequests, translatePlanLine } from '#model/plan-words.ts';
 import type { NodeId } from '#model/protocol.ts';
-import { sentence, TextError, type Sentence } from '#model/sentence.ts';
+import { sentence, type Sentence } from '#model/sentence.ts';
 import { assignmentsIn } from '#model/strings/en-phrases.ts';
 import { isVerb, parse, print, readingWithoutExtraWords } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';
@@ -45,7 +45,7 @@ export function printAction(branch: Branch, step: Step): string {
     .join('; ');
 }
 
-/** Falls back to the plan's syntax if the words would be read as another request. */
+/** Uses the most readable text that is read as the same request. */
 function printRequest(branch: Branch, request: ChoiceOf<'request'>): string {
   const { node, to, command } = request;
   const { servers, clients } = branch.scenario;
@@ -53,9 +53,15 @@ function printRequest(branch: Branch, request: ChoiceOf<'request'>): string {
   const words = assignments === null ? command.replace(/^get (?=\S+$)/, 'read ') : `write ${assignments.join(', ')}`;
   const isSenderImplied = USUAL_REQUEST.test(words) && !servers.includes(node) && clients.length === 1;
   const server = to === undefined ? '' : ` ${/^read\b/.test(words) ? 'from' : 'on'} ${to}`;
-  const text = `${isSenderImplied ? '' : `${node}: `}${words}${server}`;
-  const read = readRequest(branch, text)?.choices[0];
-  return read?.type === 'request' && read.to === to && read.command === command ? text : print(request);
+  const texts = [
+    `${isSenderImplied ? '' : `${node}: `}${words}${server}`,
+    `${node}: ${command}${to === undefined ? '' : ` on ${to}`}`,
+  ];
+  const isReadBack = (text: string): boolean => {
+    const read = readRequest(branch, text)?.choices[0];
+    return read?.type === 'request' && read.to === to && read.command === command;
+  };
+  return texts.find(isReadBack) ?? print(request);
 }
 
 /** A request of this subject, for the hint below the field. */
@@ -97,7 +103,6 @@ export function readAction(branch: Branch, typed: string): Action | Sentence {
     const problems = action.choices.map((choice) => planLineProblem(plugin, withClients, choice));
     return problems.find((problem) => problem !== null) ?? action;
   } catch (error) {
-    if (!(error instanceof TextError)) throw error;
     return suggestRequest(plugin, scenario, NO_TIME + text) ?? planErrorSentence(error, plugin, scenario);
   }
 }
@@ -120,8 +125,7 @@ function readRequest({ plugin: { commands }, scenario }: Branch, text: string): 
   const [, sender, rest = text] = SENDER.exec(text) ?? [];
   const isUsual = USUAL_REQUEST.test(rest);
   const [, words = rest, to] = (isUsual ? USUAL_SERVER : SERVER).exec(rest) ?? [];
-  const translated = isUsual ? inPlanWords(words) : null;
-  const command = translated !== null && isCommand(commands, translated) ? translated : typedCommand(commands, words);
+  const command = typedCommand(commands, words);
   const node: NodeId | undefined = sender ?? scenario.clients[0];
   const isRequest = sender !== undefined || (isCommand(commands, command) && (isUsual || !mayBeFault(commands, words)));
   if (node === undefined || !isRequest) return null;
@@ -129,14 +133,6 @@ function readRequest({ plugin: { commands }, scenario }: Branch, text: string): 
     choices: [{ type: 'request', node, command, ...(to !== undefined && { to }) }],
     anyClient: sender === undefined,
   };
-}
-
-/** A user's own protocol may take any text as a command, so it would otherwise receive `write x = 1` as it is. */
-function inPlanWords(words: string): string {
-  const writes = /^write\s+(.+)$/i.exec(words)?.[1]?.split(/\s*[,;]\s*(?=[^\s=]+\s*=)/);
-  const puts = writes?.map((write) => /^([^\s=]+)\s*=\s*(\S+)$/.exec(write));
-  if (puts?.every((put) => put !== null)) return puts.map(([, key, value]) => `put ${key} ${value}`).join('; ');
-  return words.replace(/^read\s+(?=\S+$)/i, 'get ').replace(/^propose/i, 'propose');
 }
 
 /** If the protocol takes any text as a command, even a misspelt fault would be a valid request. */

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Lab } from '#app/lab.ts';
 import { changeSteps, moveStep } from '#app/play/compare/change-run.ts';
+import { resizeRun } from '#app/play/compare/resize-run.ts';
 import { compareWith } from '#app/play/compare/start.ts';
 import { stepsOf } from '#app/play/compare/step-list.ts';
 import { allRepairsAt } from '#app/play/faults/heal.ts';
@@ -149,6 +150,16 @@ describe('an edit', () => {
     expect(lab.screen.drawers.getState().tab).toBe('steps');
     await submitStep(lab, null, { time: '800', action: 'kill n1' });
     expect(scriptOf(lab)).toEqual(['800 crash n1', '900 restart n1']);
+  });
+
+  test('of a line that a smaller cluster left out takes effect', async () => {
+    const lab = await idleLab(raft, { ...story, plan: parsePlan('100ms crash n1\n100ms crash n2\n100ms crash n3') });
+    await resizeRun(lab, 2);
+    expect(listedRows(lab).at(-1)).toMatch(/^100 Crash n3 \(script\) Not done/);
+    await submitStep(lab, 2, { time: '300' });
+    expect(listedRows(lab).at(-1)).toMatch(/^300 Crash n3 Not done/);
+    await submitStep(lab, 2, { action: 'restart n1' });
+    expect(scriptOf(lab)).toEqual(['300 restart n1']);
   });
 
   test('by dragging keeps the other steps’ times, and is one step of Undo', async () => {

@@ -12,6 +12,7 @@ import { serverActions } from '#app/play/faults/server-actions.ts';
 import { routeAction, sendTyped } from '#app/play/requests/send.ts';
 import { firstBranch } from '#app/run/branch.ts';
 import { readFile } from '#app/share/file.ts';
+import { loadOwnPlugin } from '#hosts/own/load.ts';
 import { isolateNode } from '#kernel/cuts.ts';
 import { replay } from '#kernel/replay.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
@@ -23,6 +24,7 @@ import raft from '#protocols/raft/index.ts';
 import { commandLine } from '#testing/command-line.ts';
 import { branchOf, deleteStep, listedActions, listedRows, submitStep } from '#testing/edited-steps.ts';
 import { goTo, idleLab, settled } from '#testing/idle-lab.ts';
+import { ownFile } from '#testing/own-files.ts';
 import { exampleRequest, printAction, readAction, shownChoices } from './action-text.ts';
 import { commandFor } from './command-text.ts';
 import { planOf } from './plan-text.ts';
@@ -143,6 +145,18 @@ describe('a copied command', () => {
     expect([kind, code]).toEqual(['replay', 0]);
     expect(JSON.parse(out)).toMatchObject({ events: lab.trace().length });
   });
+});
+
+test('in a user’s own protocol, which takes any text as a command, only a request is read as one', async () => {
+  const fields = `application: { commands: ['inc'] },
+    request(node, request) { node.reply(request, 0); }`;
+  const plugin = await loadOwnPlugin(ownFile(fields));
+  const lab = await idleLab(plugin, { ...plugin.scenarios[0]!.scenario, plan: [] });
+  expect(await submitStep(lab, null, { time: '100', action: 'crsh n1' })).toMatch(/^action: /);
+  for (const action of ['c1: inc on n2', 'c1: put x 1', 'crash n1'])
+    await submitStep(lab, null, { time: '100', action });
+  expect(listedActions(lab)).toEqual(['c1: inc on n2', 'c1: put x 1', 'crash n1']);
+  expect(await commandFor(lab)).toMatchObject({ kind: 'replay' });
 });
 
 test('a copied plan leaves out the script’s cancelled requests, and keeps the user’s', async () => {

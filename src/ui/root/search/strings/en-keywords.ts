@@ -129,6 +129,7 @@ export const keywords: { readonly [id: string]: string | undefined } = {
   'command:theme-dark': 'dark mode',
   'command:theme-light': 'light mode',
   'command:restart': 'restart this scenario, start over',
+  'command:steps': 'change an earlier action, repeat a fault, flapping link, copy as a plan',
   'command:network': 'packet loss',
   'command:help': 'keyboard shortcuts',
   'command:opening': 'what is consensus, getting started',

@@ -58,6 +58,7 @@ export const table = translate<typeof comparisonStrings>('comparison', {
     undecided: '还没有做出任何决定',
   },
   title: {
+    servers: (count) => `${count} 个节点`,
     whole: (protocol, parts) => [protocol, ...parts].join(' · '),
     rule: (title, on) => `${onOff(on)}“${title}”`,
     setting: (title, value, unit) =>

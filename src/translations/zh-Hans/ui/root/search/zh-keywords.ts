@@ -112,6 +112,7 @@ export const keywords = {
   'command:theme-dark': '深色模式, 深色主题',
   'command:theme-light': '浅色模式, 亮色主题',
   'command:restart': '重新开始本场景',
+  'command:steps': '修改之前的操作, 重复故障, 链路抖动, 复制为计划',
   'command:network': '丢包',
   'command:help': '快捷键',
   'command:opening': '什么是共识, 入门',
