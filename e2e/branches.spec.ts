@@ -73,10 +73,9 @@ test('undo removes the branch, and redo restores it', async ({ lab, page }) => {
   await expect(page.getByRole('button', { name: 'Branches' })).toHaveText('2/2');
 });
 
-test('moving an action in time by drag, by key or by typing a time creates a branch', async ({ lab, page }) => {
+test('an action can be moved in time by dragging, by key or in the list of steps', async ({ lab, page }) => {
   skipUnlessSampled();
   await lab.openRun({ length: 90, plan: '200ms crash n2' });
-  const branches = page.getByRole('button', { name: 'Branches' });
   const flag = page.getByRole('toolbar', { name: 'Actions in this run' }).getByRole('button', { name: 'crash n2' });
   const panToFlag = () =>
     expect(async () => {
@@ -92,8 +91,7 @@ test('moving an action in time by drag, by key or by typing a time creates a bra
   const says = lab.timeline.locator('[role=status]:not([aria-live])');
   await expect(says).toHaveText(/^crash n2: move to 2\d\d ms/);
   await page.mouse.up();
-  await expect(branches).toHaveText('2/2');
-  await expect(flag).toHaveAccessibleName(/^crash n2, at 2\d\d ms/);
+  await expect(flag).toHaveAccessibleName(/^crash n2, at 2(?!00)\d\d ms/);
 
   await flag.focus();
   const at = async () => Number(/at (\d+) ms/.exec((await flag.getAttribute('aria-label'))!)![1]);
@@ -102,17 +100,18 @@ test('moving an action in time by drag, by key or by typing a time creates a bra
   await expect(says).toContainText(`to ${before - 20} ms`);
   await lab.press('Escape');
   await expect(says).toBeEmpty();
-  await expect(branches).toHaveText('2/2');
   await lab.press('Shift+ArrowLeft', 'Shift+ArrowLeft', 'Enter');
-  await expect(branches).toHaveText('3/3');
+  await expect(flag).toHaveAccessibleName(`crash n2, at ${before - 20} ms`);
   // The flag keeps the focus after it is moved.
   await expect(flag).toBeFocused();
-  expect(await at()).toBe(before - 20);
 
   await flag.click();
-  await page.getByRole('textbox', { name: /^Move to/ }).fill('120');
-  await page.getByRole('button', { name: 'Move', exact: true }).click();
-  await expect(branches).toHaveText('4/4');
+  await page.getByRole('dialog').getByRole('button', { name: 'Edit steps' }).click();
+  await page.getByRole('button', { name: /^Edit .*Crash n2/ }).click();
+  await page.getByRole('textbox', { name: 'Time', exact: true }).fill('120');
+  await lab.press('Enter');
+  await expect(page.getByRole('button', { name: 'Edit 120 ms, Crash n2' })).toBeFocused();
+  await expect(page.getByRole('button', { name: 'Branches' })).toHaveCount(0);
   await panToFlag();
   await expect(flag).toHaveAccessibleName(/crash n2.* 120 ms/);
 });

@@ -50,6 +50,7 @@ const MENUS = {
     /^Redo/,
     /^New scenario/,
     /^Edit the start/,
+    /^Edit the steps/,
     /^Start again/,
     /^Write your own protocol/,
     /^Open a file/,

@@ -82,7 +82,7 @@ test('a no vote aborts the transaction', async ({ lab }) => {
   await goOnUntil(lab, lab.message('ABORT from n1').or(lab.message('Abort from n1')));
 });
 
-test('a crashed server is removed from the ring, and a resized ring opens paused', async ({ lab, page }) => {
+test('a crashed server is removed from the ring, and a larger ring keeps those steps', async ({ lab, page }) => {
   skipUnlessSampled();
   await openStory(lab, 'ring/clockwise-write');
   await act(lab, lab.node('n3'), 'Crash');
@@ -91,6 +91,9 @@ test('a crashed server is removed from the ring, and a resized ring opens paused
   await goOnUntil(lab, size);
   await size.click();
   await page.getByRole('menuitemradio', { name: '8 servers' }).click();
+  await expect(page.getByRole('button', { name: '7 servers' })).toBeVisible();
+  await expect(page.getByRole('button', { name: /^node n\d, .*down/ })).toHaveCount(1);
+  await lab.fromMenu('menuitem', 'Start again');
   await expect(page.getByRole('button', { name: '8 servers' })).toBeVisible();
   await lab.rests(10);
   await act(lab, lab.node('n8'), 'Read x here');

@@ -59,6 +59,7 @@ async function walkDrawers(lab: Lab): Promise<void> {
     () => lab.openRules(),
     () => lab.openRules('Settings'),
     () => lab.details.getByRole('tab', { name: 'Network' }).click(),
+    () => lab.details.getByRole('tab', { name: 'Steps' }).click(),
     () => lab.drawerButton('Code').click(),
   ];
   for (const open of drawers) {
@@ -74,6 +75,22 @@ async function walkDrawers(lab: Lab): Promise<void> {
   }
   // The clock writes its own text, which React knows nothing about.
   await expect(lab.timeline.locator('output').first()).toContainText(/event 0 of/i);
+}
+
+/** Gets an error in the form, corrects it, and deletes the step that a later one needs. */
+async function walkSteps(lab: Lab): Promise<void> {
+  await lab.settles();
+  const list = lab.page.locator('[data-part=steps]');
+  const submit = list.locator('[type=submit]');
+  await click(lab, list.locator('[data-edit="0"]'));
+  for (const action of ['crash n9', 'crash n3']) {
+    await list.locator('[name=action]').fill(action);
+    await click(lab, submit);
+  }
+  await expect(submit).toHaveCount(0);
+  await click(lab, list.locator('[data-edit="0"]'));
+  await click(lab, list.locator('form button').last());
+  await expect(list.getByRole('listitem')).toHaveCount(1);
 }
 
 /** Starts the tool if it has a button for that, and then tries its switches, tabs and sections. */
@@ -121,6 +138,12 @@ const comparison = `${runA}${runB.replace('#s=', '&b=').replace('&t=', '&bt=')}&
 const WALKS = [
   ...stories.flat().map((address) => at('story', address, stepToEnd)),
   ...stories.map(([first]) => at('drawers', first!, walkDrawers)),
+  at(
+    'steps',
+    await linkTo({ length: 150, plan: '100ms crash n2\n200ms restart n2', open: 'steps' }),
+    walkSteps,
+    'list',
+  ),
   at('mode', '?opening', stepToEnd),
   at('mode', '#lesson=figure-8', stepToEnd),
   at('mode', comparison, (lab) => step(lab, 8), 'comparison'),

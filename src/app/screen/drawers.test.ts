@@ -10,6 +10,7 @@ test.each<[Partial<ScreenPlace>, string]>([
   [{ timeline: true, timelineView: 'time', tab: 'state', node: 'n5' }, 'timeline.state.n5'],
   [{ tab: 'rules', time: 625 }, 'rules.at-625'],
   [{ tab: 'network' }, 'network'],
+  [{ tab: 'steps' }, 'steps'],
   [{ tab: 'settings' }, 'settings'],
   [{ picture: 'own:tab:State c1.1 & more' }, 'picture-own%3Atab%3AState%20c1.1%20%26%20more'],
 ])('%j is written as %s and read back', (change, text) => {

@@ -3,6 +3,7 @@ import { Lab } from '#app/lab.ts';
 import { conclusionsOf, readingOf } from '#app/narration/rounds/stops.ts';
 import { comparisonOf } from '#app/play/compare/comparison-status.ts';
 import { compareWith } from '#app/play/compare/start.ts';
+import { stepsOf } from '#app/play/compare/step-list.ts';
 import { controllerOf } from '#app/play/stepping/controller.ts';
 import { endingAt } from '#app/play/stepping/earlier-conclusions.ts';
 import { finaleAt } from '#app/play/stepping/experiments.ts';
@@ -86,8 +87,8 @@ async function* runChecks(lab: Lab, { plugin, preset, situation, control, conclu
   }
   yield ['actions', findActionProblem(lab, crash, branch.scenario.plan.length, control)];
   if (situation === 'at the conclusion') yield ['conclusion', controllerOf(lab).isConcluded ? null : 'it was left'];
-  // The menu of sizes starts the scenario again.
-  if (control.kind === 'size') await goTo(lab, time);
+  // Without actions, the menu of sizes starts the scenario again.
+  if (control.kind === 'size' && crash === undefined) await goTo(lab, time);
   const shared = sharedRun(lab);
   yield ['link', findDifferenceFrom(lab, await decodeLink(plugins, (await encodeLink(plugin, shared)).fragment))];
   yield ['file', findDifferenceFrom(lab, await readFile(plugins, writeFile(plugin, shared)))];
@@ -125,16 +126,23 @@ function describePlace(lab: Lab): string {
   return `${world.seq} events, ${world.now} ms, ${signature(world)}`;
 }
 
-/** The crash must keep its time and delay nothing. There must be a notice if, and only if, something was dropped. */
+/**
+ * The crash must keep its time, unless the list of steps says that it waited, and delay nothing. There must be a notice
+ * or a reason in the open list if, and only if, something was dropped.
+ */
 function findActionProblem(lab: Lab, crash: Scripted | undefined, planned: number, { kind }: Control): string | null {
-  const { script, moments, scenario } = lab.store.getState().branch;
+  const { branch } = lab.store.getState();
+  const { script, moments, scenario } = branch;
+  const listed = lab.screen.drawers.getState().tab === 'steps' ? stepsOf(branch) : [];
   const [seq] = script.find(([, , choice]) => choice.type === 'crash') ?? [];
   const notice = noticeOf(lab);
   const isAnyDropped = (crash !== undefined && seq === undefined) || scenario.plan.length < planned;
-  if (isAnyDropped && notice === null) return 'one was dropped without a notice';
+  if (isAnyDropped && notice === null && listed.every(({ miss }) => miss === null))
+    return 'one was dropped without a notice';
   if (!isAnyDropped && notice !== null && kind !== 'size') return notice;
   if (crash === undefined || seq === undefined) return null;
-  const [, at] = crash;
+  const waits = listed.flatMap(({ source, notes }) => (source === 'user' ? notes : []));
+  const at = crash[1] + (waits.find((note) => note.kind === 'waited')?.by ?? 0);
   const { now } = moments[seq + 1]!.world;
   if (now !== at) return `the crash moved from ${at} to ${now} ms`;
   const [due = at] = clockScheduler(scenario)(moments[seq]!.world) ?? [];

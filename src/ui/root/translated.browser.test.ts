@@ -101,7 +101,7 @@ async function showAllPanels(): Promise<void> {
   const { plugin, branch, cursor } = lab.store.getState();
   const panels = viewOf(plugin, MARKED).panels(branch.moments[cursor]!, branch.checkStates[cursor]!.observed);
   const { pictures } = dividePanels(panels, panels[0], String);
-  const tabs = (['network', 'state', 'clients', 'laws', 'rules', 'settings'] as const).map((tab) => ({ tab }));
+  const tabs = (['steps', 'network', 'state', 'clients', 'laws', 'rules', 'settings'] as const).map((tab) => ({ tab }));
   for (const opened of [...[...pictures.map(({ id }) => id), TERMS, null].map((picture) => ({ picture })), ...tabs]) {
     lab.screen.drawers.setState(opened);
     await drawn();
