@@ -86,10 +86,10 @@ test('an earlier end leaves out the later actions', async () => {
   expect(actionsIn(out)).toEqual(['600ms crash n1']);
 });
 
-test('run names an action that it cannot repeat', async () => {
+test('on one server, run crashes the leader and names the follower’s crash that it cannot repeat', async () => {
   const { out, err } = await call('run run.json --servers 1 --until 1s --save -', CRASHED);
-  expect(actionsIn(out)).toEqual(['600ms crash n1']);
-  expect(err).toContain('"700ms crash n2"');
+  expect(actionsIn(out)).toEqual(['700ms crash n1']);
+  expect(err).toContain('"600ms crash n1"');
 });
 
 test('in an edited file, the actions keep their times among the new events', async () => {

@@ -1,22 +1,22 @@
 /** A saved run as the start of a command. It replays if nothing has changed, and otherwise its actions are repeated. */
 import { replayToBranch } from '#app/narration/rounds/tell-run.ts';
-import { carryOver, type CarriedOver } from '#app/play/compare/carry-over.ts';
+import { carryOver, carryOverTo, type CarriedOver } from '#app/play/compare/carry-over.ts';
 import type { Setup } from '#app/play/compare/counterpart.ts';
+import { explainNote } from '#app/play/compare/outcome-text.ts';
+import { firstBranch } from '#app/run/branch.ts';
+import type { Step, StepNote } from '#app/run/steps.ts';
 import { withCurrentCodeAndMeanings } from '#app/share/current-code.ts';
 import { NEWEST_FORMAT } from '#app/share/format.ts';
 import { fixesOmittedByRun } from '#app/share/omitted-fixes.ts';
 import { replaying } from '#app/share/replaying.ts';
-import { refusal } from '#kernel/permits.ts';
-import { play } from '#kernel/replay.ts';
-import { clockScheduler, type Scheduler } from '#kernel/schedule.ts';
+import { joinSentences } from '#base/prose.ts';
 import { throwFirstLoadError } from '#library/input.ts';
 import type { Millis } from '#model/protocol.ts';
 import { printPlan } from '#model/text.ts';
-import type { Scenario, Scripted } from '#model/trace.ts';
-import { LIMITS } from '#model/world.ts';
+import type { Planned, Scenario, Trace } from '#model/trace.ts';
 import { BadInput, type Context } from './command.ts';
 import { warnOfOldFormat, type Whole } from './input.ts';
-import { cli } from './strings/strings.ts';
+import { cli, LANGUAGE } from './strings/strings.ts';
 
 export interface Recording extends Whole {
   /** Whether its events still lead to its checksum. */
@@ -51,41 +51,45 @@ export function scenarioForNewRun({ plugin, shared }: Whole): Scenario {
   return scenario;
 }
 
-/** The script that repeats the recording's actions in another run, and the actions that are impossible there. */
-export async function repeatActions(recording: Recording | undefined, to: Setup): Promise<CarriedOver> {
+interface Repetition {
+  readonly trace: Trace;
+  /** The actions that are impossible in the new run. */
+  readonly leftOut: readonly string[];
+  /** About those actions, and the ones whose meaning has changed. */
+  readonly warnings: readonly string[];
+}
+
+/** Repeats the recording's actions in another run. */
+export async function repeatActions(recording: Recording | undefined, to: Setup): Promise<Repetition> {
   if (recording === undefined || recording.shared.trace.script.length === 0)
-    return { trace: { version: 1, scenario: to.scenario, script: [], length: 0 }, leftOut: [] };
+    return { trace: { version: 1, scenario: to.scenario, script: [], length: 0 }, leftOut: [], warnings: [] };
   const { plugin, shared, matches } = recording;
-  const from = matches ? { trace: shared.trace, leftOut: [] } : placeByTime(recording);
-  const { trace, leftOut } = await carryOver(replayToBranch(plugin, from.trace), to);
-  return { trace, leftOut: [...from.leftOut, ...leftOut] };
+  const from = matches ? { trace: shared.trace, leftOut: [] } : await placeByTime(recording);
+  const { trace, repeated, leftOut } = await carryOver(replayToBranch(plugin, from.trace), to);
+  const impossible = [...from.leftOut, ...leftOut];
+  const changed = repeated.flatMap(({ at, choices, notes }) => describeNotes([at, choices.at(-1)!], notes));
+  return {
+    trace,
+    leftOut: impossible,
+    warnings: [...(impossible.length > 0 ? [cli.recording.notRepeated(impossible)] : []), ...changed],
+  };
+}
+
+/** Says how a repeated action or plan line differs from the original, if it does. */
+export function describeNotes(line: Planned, notes: readonly StepNote[]): readonly string[] {
+  if (notes.length === 0) return [];
+  return [cli.recording.changed(printPlan([line]), joinSentences(notes.map((note) => explainNote(note, LANGUAGE))))];
 }
 
 /** An edit has replaced the events that the script counts, so only the times of its actions still hold. */
-function placeByTime(recording: Recording): CarriedOver {
-  const { protocol } = recording.plugin;
-  const scenario = scenarioForNewRun(recording);
-  const clock = clockScheduler(scenario);
-  const waiting = [...recording.shared.trace.script];
-  const [script, impossible]: [Scripted[], Scripted[]] = [[], []];
-  const scheduler: Scheduler = (world) => {
-    const next = clock(world);
-    for (let line = waiting[0]; line !== undefined; line = waiting[0]) {
-      const [seq, at, choice] = line;
-      if (next !== null && (next[0] < at || (next[0] === at && world.seq < seq))) return next;
-      waiting.shift();
-      if (refusal(scenario, world, choice, protocol) === null) {
-        script.push([world.seq, at, choice]);
-        return [at, choice];
-      }
-      impossible.push(line);
-    }
-    return null;
-  };
-  let length = 0;
-  for (const { world } of play(protocol, scenario, scheduler, LIMITS.moments)) length = world.seq;
-  const leftOut = [...impossible, ...waiting].map(([, at, choice]) => printPlan([[at, choice]]).trim());
-  return { trace: { version: 1, scenario, script, length }, leftOut };
+function placeByTime(recording: Recording): Promise<CarriedOver> {
+  const start = firstBranch(recording.plugin, scenarioForNewRun(recording));
+  const steps = recording.shared.trace.script.map(([, at, choice]): Step => ({
+    at,
+    choices: [choice],
+    source: 'user',
+  }));
+  return carryOverTo(start, start, 0, { steps });
 }
 
 /** Says that the result is not the recorded run, and which of the recording's earlier defaults it keeps. */

@@ -4,12 +4,12 @@ import { namesCorrection, namesMessage, withCurrentCode } from '#app/share/curre
 import { isSameEvent } from '#app/share/same-events.ts';
 import { signature } from '#app/share/signature.ts';
 import { canonical } from '#base/fingerprint.ts';
+import { slices } from '#hosts/event-loop.ts';
 import { traceUntil } from '#model/trace.ts';
 import type { Moment } from '#model/world.ts';
 import { recordedEvents, type Branch } from './branch.ts';
 import { replayWithProgress } from './replay-with-progress.ts';
 import type { RunState } from './run-state.ts';
-import { slices } from './slices.ts';
 
 /** The events that the current code does not reproduce. No action after one of them tries it again. */
 const changedEvents = new WeakSet<Moment>();

@@ -3,7 +3,9 @@ export const compareEnglish = {
   more: (count: number) => `… and ${count} more; use --json to list them all`,
   at: (time: number) => `At ${time.toLocaleString('en')} ms`,
   withoutEffect: (line: string, why: string) => `“${line}” had no effect: ${why}`,
-  noSecond: 'nothing to compare with; specify a second protocol, or use --b-off, --b-on, --b-set or --b-plan',
+  noSecond:
+    'nothing to compare with; specify a second protocol, or use --b-off, --b-on, --b-set, --b-plan or --b-servers',
+  notDone: (line: string, why: string) => `"${line}" is left out: ${why}`,
   thirdArgument: (word: string) => `unexpected argument '${word}'; compare takes at most two protocols, links or files`,
   tooManyServers: (servers: number, protocol: string, limit: number) =>
     `A has ${servers} servers, but ${protocol} runs on at most ${limit}; to compare A with other settings instead, use --b-set`,

@@ -17,6 +17,7 @@ import { contactsOf } from '#model/reach.ts';
 import { print, printPlan } from '#model/text.ts';
 import type { Planned } from '#model/trace.ts';
 import { endsOf, wasPlanned, type World } from '#model/world.ts';
+import { isResized } from './cast.ts';
 import { canRunLine } from './other-protocol.ts';
 import { LETTERS, mapPair, otherSide, SIDES, type Pair } from './pair.ts';
 import { firstMembersOf, ownSpares } from './spares.ts';
@@ -33,11 +34,12 @@ interface Action {
   readonly before: World;
 }
 
-/** Two runs of one system have none, because their actions are what is being compared. */
+/** Two runs of one system have none, because their actions or their sizes are what is being compared. */
 export function findMismatches(ends: Pair<Position>, language: Language): readonly Mismatch[] {
   const [a, b] = mapPair(ends, ({ branch }) => branch.scenario);
   const isOneProtocol = a.protocol === b.protocol;
   if (isOneProtocol && JSON.stringify([a.config, a.off]) === JSON.stringify([b.config, b.off])) return [];
+  if (isResized(ends[0].branch, ends[1].branch)) return [];
   const strings = comparisonStrings[language].mismatch;
   const found: Mismatch[] = [];
   const sizes = mapPair(ends, ({ branch }) => firstMembersOf(branch).length);

@@ -3,6 +3,7 @@ import { groupsOf, isCut } from '#app/run/sides.ts';
 import type { Miss } from '#app/run/steps.ts';
 import { addCuts, isolateNode } from '#kernel/cuts.ts';
 import { linksBetween } from '#kernel/partitions.ts';
+import { refusal } from '#kernel/permits.ts';
 import { nodesOf, renameNodes } from '#model/choice-nodes.ts';
 import { CATEGORY, type Choice, type ChoiceOf } from '#model/choice.ts';
 import type { LinkId } from '#model/ids.ts';
@@ -37,7 +38,11 @@ export function recast(choice: Choice, casting: Casting): Choice | Miss {
     return 'kind' in partition ? partition : (addCuts(to.world, partition) ?? UNCHANGED);
   }
   if ('links' in choice && !('keepsCuts' in choice)) return recastLinks(choice, casting);
-  return matchTargets(nodesOf(choice), isRepair(choice), casting) ?? withPartners(choice, cast);
+  const same = matchTargets(nodesOf(choice), isRepair(choice), casting) ?? withPartners(choice, cast);
+  // A server that lacks the timer cannot stand in for one that was removed.
+  if (choice.type === 'fire' && !('kind' in same) && !(choice.node in to.world.nodes))
+    return refusal(to.scenario, to.world, same)?.kind === 'no-timer' ? { kind: 'no-part', node: choice.node } : same;
+  return same;
 }
 
 const UNCHANGED: Miss = { kind: 'unchanged' };

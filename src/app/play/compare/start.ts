@@ -12,6 +12,7 @@ import { comparisonOf } from './comparison-status.ts';
 import { Comparison } from './comparison.ts';
 import type { Setup } from './counterpart.ts';
 import { differences } from './differences.ts';
+import { keepOutcome } from './step-list.ts';
 
 /** Opens a second run next to the lab's run, replacing any existing one. Call only from the screen's queue. */
 export async function openBeside(
@@ -36,8 +37,8 @@ export async function openBeside(
 export function compareWith(lab: Lab, other: Setup | Branch): Promise<void> {
   const task = async (): Promise<void> => {
     const { branch, cursor, time, language } = lab.store.getState();
-    const trace = 'moments' in other ? traceOf(other) : (await carryOver(branch, other)).trace;
-    const { comparison } = await openBeside(lab, other.plugin, atStart(trace));
+    const shared = 'moments' in other ? atStart(traceOf(other)) : await repeatOn(branch, other);
+    const { comparison } = await openBeside(lab, other.plugin, shared);
     const isSame = other.plugin === branch.plugin;
     const { drawers } = lab.screen;
     // The other protocol does not have the scenario's panels.
@@ -47,6 +48,12 @@ export function compareWith(lab: Lab, other: Setup | Branch): Promise<void> {
     await comparison.show([seq, seq], branch.moments[seq]!.world.now);
   };
   return lab.screen.act(lab.run, task, undefined);
+}
+
+async function repeatOn(branch: Branch, setup: Setup): Promise<Shared> {
+  const { trace, moments, repeated } = await carryOver(branch, setup);
+  keepOutcome({ moments }, repeated);
+  return { ...atStart(trace), moments };
 }
 
 function traceOf({ scenario, script, moments }: Branch): Trace {

@@ -1,5 +1,5 @@
 import type { Lab } from '#app/lab.ts';
-import { slices } from '#app/run/slices.ts';
+import { slices } from '#hosts/event-loop.ts';
 import type { FormerCode } from '#app/share/current-code.ts';
 import { comparingWithFormerCode } from '#app/share/same-events.ts';
 import { endAfterPlan, TYPED_MARGIN_MS } from '#model/plan-lines.ts';

@@ -1,4 +1,6 @@
 import { expect, test } from 'vitest';
+import { secondRunIn } from '#app/play/compare/pair-link.ts';
+import { printPlan } from '#model/text.ts';
 import { plugins } from '#protocols/index.ts';
 import { commandLine } from '#testing/command-line.ts';
 import type { CompareDocument } from './compare.ts';
@@ -101,4 +103,30 @@ test.each([
   ['one.json two.json --seed 3', '--seed cannot change a saved run'],
 ])('compare %s is refused', async (line, message) => {
   expect(await call(`compare ${line}`)).toEqual({ code: 2, out: '', err: expect.stringContaining(message) });
+});
+
+test('--b-servers crashes B’s leader, and restarts the same server', async () => {
+  const plan = '600ms crash n2; 650ms restart n2';
+  const { runs, link } = await documentOf(`raft --servers 3 --plan "${plan}" --b-servers 5 --until 700ms`);
+  expect(runs).toMatchObject([
+    { title: 'Raft · 3 servers', leaders: { 1: 'n2' } },
+    { title: 'Raft · 5 servers', leaders: { 1: 'n5' } },
+  ]);
+  const { shared } = await secondRunIn(link)!.open(plugins);
+  expect(printPlan(shared!.trace.scenario.plan)).toBe('600ms crash n5\n650ms restart n5');
+});
+
+test('--b-servers names the lines that change their meaning or do not fit', async () => {
+  const plan = '20ms fire n1 election; 100ms crash n5; 101ms crash n4; 102ms crash n3';
+  const { out, err } = await call(`compare raft --plan "${plan}" --b-servers 2 --until 200ms --json`);
+  expect(err).toContain('B: "101ms crash n1": n1 is now the leader here.');
+  expect(err).toContain('B: "102ms crash n3" is left out: no server here has the role that n3 had');
+  expect(JSON.parse(out).leftOut).toEqual(['102ms crash n3']);
+});
+
+test.each(['0', '10', 'n1,n2'])('--b-servers %s is bad input', async (size) => {
+  expect(await call(`compare raft --b-servers ${size}`)).toMatchObject({
+    code: 2,
+    err: expect.stringContaining('servers'),
+  });
 });

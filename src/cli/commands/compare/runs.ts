@@ -1,6 +1,8 @@
 /** Builds the two runs from the arguments of `compare`. */
 import type { Branch } from '#app/run/branch.ts';
 import type { Setup } from '#app/play/compare/counterpart.ts';
+import type { CastLine } from '#app/play/compare/cast-plan.ts';
+import { explainMiss } from '#app/play/compare/outcome-text.ts';
 import { forProtocol } from '#app/play/compare/other-protocol.ts';
 import { startProblem } from '#app/share/start-problem.ts';
 import { secondRunInFile } from '#app/play/compare/pair-file.ts';
@@ -9,7 +11,7 @@ import { LETTERS, type Pair } from '#app/play/compare/pair.ts';
 import { comparisonStrings } from '#app/play/compare/strings/en.ts';
 import { replayInSlices } from '#app/run/replay-in-slices.ts';
 import { chosenSettings } from '#app/share/scenario.ts';
-import { rulesIn, settingsIn } from '#cli/arguments.ts';
+import { rulesIn, settingsIn, wholeNumber } from '#cli/arguments.ts';
 import { BadInput, pluginOf, type Context } from '#cli/command.ts';
 import { hideFlags, JSON_FLAG, OFF_FLAG, ON_FLAG, SET_FLAG, type FlagTable, type FlagValues } from '#cli/flags.ts';
 import { requireLoaded, isLink, openRun, openScenario, textOf, type Whole, sourcesOfRuns } from '#cli/input.ts';
@@ -19,12 +21,13 @@ import { CLUSTER_FLAGS, NETWORK_FLAGS, RUN_FLAGS } from '#cli/run-flags.ts';
 import { isCodeFile } from '#cli/own-file.ts';
 import { findNarratedEnd } from '#cli/conclusion.ts';
 import { warnOfCorrectedRun, warnOfPlan } from '#cli/diagnosis.ts';
-import { repeatActions, warnOfNewRun } from '#cli/recording.ts';
+import { describeNotes, repeatActions, warnOfNewRun } from '#cli/recording.ts';
 import { cli, LANGUAGE } from '#cli/strings/strings.ts';
 import { badInputOf } from '#library/input.ts';
 import { partsOf } from '#library/scenario-parts.ts';
 import { shortName } from '#model/own-name.ts';
 import type { Millis } from '#model/protocol.ts';
+import { printPlan } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';
 import { LIMITS } from '#model/world.ts';
 import { linkInWebPage } from '#app/share/web-page.ts';
@@ -52,6 +55,10 @@ export const COMPARE_FLAGS = {
   'b-on': { value: 'RULE', repeatable: true, about: 'switches on in B a rule that is off in A' },
   'b-set': { ...SET_FLAG, about: 'changes a setting in B only' },
   'b-plan': { value: RUN_FLAGS.plan.value, about: 'uses a different plan for B' },
+  'b-servers': {
+    value: 'N',
+    about: 'runs B on this many servers; the plan’s lines go to the servers with the same roles',
+  },
   until: { value: 'TIME', about: RUN_FLAGS.until.about },
   json: JSON_FLAG,
 } as const satisfies FlagTable;
@@ -62,7 +69,7 @@ interface Runs {
   readonly branches: Pair<Branch>;
   /** The time at which the runs end unless `--until` is given. */
   readonly until: Millis;
-  /** Lines of A's plan that B's protocol does not understand. */
+  /** Lines of A's plan that B's protocol does not understand, or for which it has too few servers. */
   readonly leftOut: readonly string[];
   /** For new runs, the user has already been warned of those lines, and of disks that B lacks. */
   readonly isSaved?: true;
@@ -87,7 +94,12 @@ async function newRuns(context: Context, flags: Flags, first?: string, second?: 
   const { name, limits = LIMITS, nodes } = translated.plugin.protocol;
   if (nodes === undefined && a.scenario.servers.length > limits.servers)
     throw new BadInput(cli.compare.tooManyServers(a.scenario.servers.length, shortName(name), limits.servers));
-  const b = changed(context, flags, translated, base.builtIn !== undefined && translated.plugin === a.plugin);
+  const { lines, ...b } = changed(
+    context,
+    flags,
+    translated,
+    base.builtIn !== undefined && translated.plugin === a.plugin,
+  );
   const why = startProblem(b);
   if (why !== null) throw new BadInput(problems.cannotStart(why.en));
   warnOfPlan(context, a.plugin, a.scenario);
@@ -95,11 +107,12 @@ async function newRuns(context: Context, flags: Flags, first?: string, second?: 
   if (flags['b-plan'] !== undefined) warnOfPlan(context, b.plugin, b.scenario);
   const leftOut = flags['b-plan'] === undefined ? translated.leftOut : [];
   if (leftOut.length > 0) context.warn(problems.leftOut(LETTERS[1], leftOut));
+  for (const warning of lines.flatMap(describeLine)) context.warn(`${LETTERS[1]}: ${warning}`);
   if (a.plugin !== b.plugin && Object.keys(a.scenario.disks).length > 0) context.warn(problems.noDisks);
   if (base.recording !== undefined) warnOfNewRun(context, base.recording, a);
   const begin = async (side: 0 | 1, setup: Setup): Promise<Branch> => {
-    const { trace, leftOut: skipped } = await repeatActions(base.recording, setup);
-    if (skipped.length > 0) context.warn(`${LETTERS[side]}: ${cli.recording.notRepeated(skipped)}`);
+    const { trace, warnings } = await repeatActions(base.recording, setup);
+    for (const warning of warnings) context.warn(`${LETTERS[side]}: ${warning}`);
     return replayed({ plugin: setup.plugin, shared: { trace, position: 0, checksum: null } });
   };
   const flagsOfB = {
@@ -119,12 +132,22 @@ async function newRuns(context: Context, flags: Flags, first?: string, second?: 
   return {
     branches,
     until: Math.max(await endOf(0, flags), await endOf(1, flagsOfB)),
-    leftOut,
+    leftOut: [...leftOut, ...lines.flatMap(({ line, miss }) => (miss === null ? [] : [printPlan([line])]))],
   };
 }
 
+function describeLine({ line, miss, notes }: CastLine): readonly string[] {
+  if (miss === null) return describeNotes(line, notes);
+  return [cli.compare.notDone(printPlan([line]), explainMiss(miss, LANGUAGE))];
+}
+
+interface SecondRun extends Setup {
+  /** What became of the plan's lines, if B has another number of servers. */
+  readonly lines: readonly CastLine[];
+}
+
 /** Applies the --b-* options to run B. A built-in scenario gets the servers that they need, unless the user chose those. */
-function changed(context: Context, flags: Flags, { plugin, scenario }: Setup, isBuiltIn: boolean): Setup {
+function changed(context: Context, flags: Flags, { plugin, scenario }: Setup, isBuiltIn: boolean): SecondRun {
   const on = rulesIn(plugin, flags['b-on']);
   const notOff = on.find((rule) => !scenario.off.includes(rule));
   if (notOff !== undefined) throw new BadInput(cli.compare.notOff(notOff, scenario.off));
@@ -137,9 +160,13 @@ function changed(context: Context, flags: Flags, { plugin, scenario }: Setup, is
     off: scenario.off.filter((rule) => !on.includes(rule)),
   };
   const { 'b-off': off = [], 'b-set': set = [], 'b-plan': plan } = flags;
-  const own = { off, set, ...(plan === undefined ? {} : { plan }) };
-  const base = { plugin, parts: partsOf(start), ...(isBuiltIn && flags.servers === undefined && { builtIn: start }) };
-  return { plugin, scenario: scenarioOf(context, own, base) };
+  const size = wholeNumber('--b-servers', flags['b-servers']);
+  const own = { off, set, ...(plan !== undefined && { plan }), ...(size !== undefined && { servers: String(size) }) };
+  const isFitted = size !== undefined || (isBuiltIn && flags.servers === undefined);
+  const base = { plugin, parts: partsOf(start), ...(isFitted && { builtIn: start }) };
+  const lines: CastLine[] = [];
+  const report = size === undefined ? undefined : (found: readonly CastLine[]) => void lines.push(...found);
+  return { plugin, scenario: scenarioOf(context, own, base, report), lines };
 }
 
 async function savedRuns(context: Context, flags: Flags, first: string, second?: string): Promise<Runs> {
