@@ -4,12 +4,13 @@ import { isCommand, typedCommand } from '#app/play/faults/typed-command.ts';
 import { clientsOf, type Branch } from '#app/run/branch.ts';
 import type { Step } from '#app/run/steps.ts';
 import { planErrorSentence, planLineProblem, suggestRequest } from '#app/share/plan-line-problem.ts';
+import { problemIn } from '#app/share/scenario.ts';
 import { nodesOf } from '#model/choice-nodes.ts';
 import type { Choice, ChoiceOf } from '#model/choice.ts';
 import { withPlannedClients } from '#model/clients.ts';
 import { printLinks } from '#model/link-text.ts';
 import { PlanSyntaxError } from '#model/plan-syntax-error.ts';
-import { ALL_WRITES, beginsPhrase, joinsRequests, translatePlanLine } from '#model/plan-words.ts';
+import { ALL_WRITES, beginsPhrase, requireOneRequest, translatePlanLine } from '#model/plan-words.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { sentence, type Sentence } from '#model/sentence.ts';
 import { assignmentsIn } from '#model/strings/en-phrases.ts';
@@ -93,7 +94,8 @@ export function readAction(branch: Branch, typed: string): Action | Sentence {
   const scenario = { ...branch.scenario, clients: clientsOf(branch) };
   try {
     const request = readRequest(branch, text);
-    if (request === null && joinsRequests(text)) return sentence((language) => stepStrings[language].errors.oneRequest);
+    if (request === null && holdsSeveralRequests(text))
+      return sentence((language) => stepStrings[language].errors.oneRequest);
     const action = request ?? { choices: splitActions(text).map((part) => readLine(scenario, part)) };
     const withClients = withPlannedClients(
       plugin.protocol,
@@ -105,6 +107,10 @@ export function readAction(branch: Branch, typed: string): Action | Sentence {
   } catch (error) {
     return suggestRequest(plugin, scenario, NO_TIME + text) ?? planErrorSentence(error, plugin, scenario);
   }
+}
+
+function holdsSeveralRequests(text: string): boolean {
+  return problemIn(() => (requireOneRequest(text), null)) !== null;
 }
 
 /** A request's command can contain semicolons itself. */
