@@ -1,8 +1,8 @@
 /** A saved run as the start of a command. It replays if nothing has changed, and otherwise its actions are repeated. */
 import { replayToBranch } from '#app/narration/rounds/tell-run.ts';
-import { carryOver, carryOverTo, type CarriedOver } from '#app/play/compare/carry-over.ts';
-import type { Setup } from '#app/play/compare/counterpart.ts';
-import { explainNote } from '#app/play/compare/outcome-text.ts';
+import { carryOver, carryOverTo, type CarriedOver } from '#app/play/repeat/carry-over.ts';
+import type { Setup } from '#app/play/repeat/counterpart.ts';
+import { explainNote } from '#app/play/repeat/outcome-text.ts';
 import { firstBranch } from '#app/run/branch.ts';
 import type { Step, StepNote } from '#app/run/steps.ts';
 import { withCurrentCodeAndMeanings } from '#app/share/current-code.ts';

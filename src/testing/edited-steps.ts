@@ -1,7 +1,7 @@
 /** Uses the list of steps as its drawer does, in a lab without a page. */
 import type { Lab } from '#app/lab.ts';
 import { changeSteps } from '#app/play/compare/change-run.ts';
-import { stepsOf } from '#app/play/compare/step-list.ts';
+import { stepsOf } from '#app/play/repeat/step-list.ts';
 import { printAction } from '#app/play/steps/action-text.ts';
 import { editStep } from '#app/play/steps/edit.ts';
 import { rowOf } from '#app/play/steps/rows.ts';

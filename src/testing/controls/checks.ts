@@ -3,7 +3,7 @@ import { Lab } from '#app/lab.ts';
 import { conclusionsOf, readingOf } from '#app/narration/rounds/stops.ts';
 import { comparisonOf } from '#app/play/compare/comparison-status.ts';
 import { compareWith } from '#app/play/compare/start.ts';
-import { stepsOf } from '#app/play/compare/step-list.ts';
+import { stepsOf } from '#app/play/repeat/step-list.ts';
 import { controllerOf } from '#app/play/stepping/controller.ts';
 import { endingAt } from '#app/play/stepping/earlier-conclusions.ts';
 import { finaleAt } from '#app/play/stepping/experiments.ts';

@@ -1,6 +1,6 @@
 /** Seeded runs that are clicked through the page's own cards and buttons. */
 import { Lab } from '#app/lab.ts';
-import type { Setup } from '#app/play/compare/counterpart.ts';
+import type { Setup } from '#app/play/repeat/counterpart.ts';
 import { nodeFaults } from '#app/play/faults/faults.ts';
 import { allRepairsAt } from '#app/play/faults/heal.ts';
 import { routeAction, sendTyped } from '#app/play/requests/send.ts';

@@ -4,10 +4,10 @@
  * @module-tag slow
  */
 import { expect, test } from 'vitest';
-import { carryOver, carryOverTo } from '#app/play/compare/carry-over.ts';
-import { clicksOf } from '#app/play/compare/clicks.ts';
-import type { Setup } from '#app/play/compare/counterpart.ts';
-import { resizeScenario } from '#app/play/compare/resize-scenario.ts';
+import { carryOver, carryOverTo } from '#app/play/repeat/carry-over.ts';
+import { clicksOf } from '#app/play/repeat/clicks.ts';
+import type { Setup } from '#app/play/repeat/counterpart.ts';
+import { resizeScenario } from '#app/play/repeat/resize-scenario.ts';
 import { planOf } from '#app/play/steps/plan-text.ts';
 import type { Branch } from '#app/run/branch.ts';
 import type { Repeated } from '#app/run/steps.ts';

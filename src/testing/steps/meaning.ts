@@ -1,5 +1,5 @@
 /** Judges whether a repeated step means the same as the original, from the two runs alone and without the engine's rules. */
-import type { Setup } from '#app/play/compare/counterpart.ts';
+import type { Setup } from '#app/play/repeat/counterpart.ts';
 import { rosterOf, viewOf } from '#app/plugins/plugin-view.ts';
 import { groupsOf, isCut } from '#app/run/sides.ts';
 import type { Repeated } from '#app/run/steps.ts';

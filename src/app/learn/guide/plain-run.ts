@@ -1,5 +1,5 @@
 /** Simulates runs that have no written guide, and replays their choices with a rule on. */
-import { carriedMoments } from '#app/play/compare/carry-over.ts';
+import { carriedMoments } from '#app/play/repeat/carry-over.ts';
 import { simulate } from '#app/run/simulate.ts';
 import { scriptScheduler, clockScheduler } from '#kernel/schedule.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';

@@ -2,8 +2,8 @@
  * The editor's Run button. QuickJS cannot be interrupted inside a built-in function, so new code plays in a worker
  * before the main thread touches it. Until that has succeeded, the last good run stays on screen.
  */
-import { carryOver } from '#app/play/compare/carry-over.ts';
-import { isSameChoice } from '#app/play/compare/counterpart.ts';
+import { carryOver } from '#app/play/repeat/carry-over.ts';
+import { isSameChoice } from '#app/play/repeat/counterpart.ts';
 import type { Translated } from '#app/play/compare/other-protocol.ts';
 import type { Lab } from '#app/lab.ts';
 import { firstViolation, latestAt, type Branch } from '#app/run/branch.ts';

@@ -1,5 +1,5 @@
 /** Finds the scenario in which a new version of the code repeats the run on screen. */
-import { counterpart, kindOf } from '#app/play/compare/counterpart.ts';
+import { counterpart, kindOf } from '#app/play/repeat/counterpart.ts';
 import { forProtocol, type Translated } from '#app/play/compare/other-protocol.ts';
 import { slices } from '#hosts/event-loop.ts';
 import type { Branch } from '#app/run/branch.ts';

@@ -16,7 +16,7 @@ import { setupAfter } from './changed-setup.ts';
 import { differences, type Difference } from './differences.ts';
 import { concludePair, type PairEnding } from './ending.ts';
 import { LETTERS, mapPair, otherSide, SIDES, type Pair, type Side } from './pair.ts';
-import { explainMiss } from './outcome-text.ts';
+import { explainMiss } from '#app/play/repeat/outcome-text.ts';
 import { PairedRounds } from './paired-rounds.ts';
 import { PairedRuns } from './paired-runs.ts';
 import { comparisonStrings } from './strings/en.ts';

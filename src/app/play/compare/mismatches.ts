@@ -3,7 +3,7 @@
  * Undo, and for a link or a file.
  */
 import { removeNodes } from '#app/play/start/other-nodes.ts';
-import { routeOf } from '#app/play/requests/address.ts';
+import { routeOf } from '#app/run/address-request.ts';
 import type { Branch } from '#app/run/branch.ts';
 import { dropsLastMessage } from '#app/run/last-messages.ts';
 import { items } from '#base/sequence.ts';
@@ -17,10 +17,10 @@ import { contactsOf } from '#model/reach.ts';
 import { print, printPlan } from '#model/text.ts';
 import type { Planned } from '#model/trace.ts';
 import { endsOf, wasPlanned, type World } from '#model/world.ts';
-import { isResized } from './cast.ts';
+import { isResized } from '#app/play/repeat/cast.ts';
 import { canRunLine } from './other-protocol.ts';
 import { LETTERS, mapPair, otherSide, SIDES, type Pair } from './pair.ts';
-import { firstMembersOf, ownSpares } from './spares.ts';
+import { firstMembersOf, ownSpares } from '#app/play/repeat/spares.ts';
 import { comparisonStrings } from './strings/en.ts';
 import type { Position } from './summary.ts';
 

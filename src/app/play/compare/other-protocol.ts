@@ -10,7 +10,7 @@ import { kindOfTimer } from '#model/protocol.ts';
 import { printPlan } from '#model/text.ts';
 import type { Planned, Scenario } from '#model/trace.ts';
 import { withUncorrected } from '#model/corrections.ts';
-import { isUnderstood, type Setup } from './counterpart.ts';
+import { isUnderstood, type Setup } from '#app/play/repeat/counterpart.ts';
 
 export interface Translated extends Setup {
   /** Plan lines that refer to messages, timers or commands that the protocol does not have. */

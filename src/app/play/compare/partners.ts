@@ -7,9 +7,9 @@ import { clockScheduler, clockSchedulerUntil } from '#kernel/schedule.ts';
 import { CATEGORY, LEADER, type Choice } from '#model/choice.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Planned, Scenario } from '#model/trace.ts';
-import type { Setup } from './counterpart.ts';
+import type { Setup } from '#app/play/repeat/counterpart.ts';
 import { canRunLine, forProtocol, type Translated } from './other-protocol.ts';
-import { firstMembersOf } from './spares.ts';
+import { firstMembersOf } from '#app/play/repeat/spares.ts';
 
 /** How much of a plan is tried to see whether its requests find a leader. */
 const TRIAL_EVENTS = 2_000;

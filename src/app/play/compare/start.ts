@@ -7,12 +7,12 @@ import type { Shared } from '#app/share/shared.ts';
 import type { LoadError } from '#app/share/strings/load-error.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Trace } from '#model/trace.ts';
-import { carryOver } from './carry-over.ts';
+import { carryOver } from '#app/play/repeat/carry-over.ts';
 import { comparisonOf } from './comparison-status.ts';
 import { Comparison } from './comparison.ts';
-import type { Setup } from './counterpart.ts';
+import type { Setup } from '#app/play/repeat/counterpart.ts';
 import { differences } from './differences.ts';
-import { keepOutcome } from './step-list.ts';
+import { keepOutcome } from '#app/play/repeat/step-list.ts';
 
 /** Opens a second run next to the lab's run, replacing any existing one. Call only from the screen's queue. */
 export async function openBeside(

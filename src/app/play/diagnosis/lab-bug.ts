@@ -1,6 +1,6 @@
 /** Finds out whether an old run fails because of a bug in the lab, by repeating its actions with the corrected code. */
 import { resultsAt } from '#app/narration/verdicts/outcome-at.ts';
-import { carryOver } from '#app/play/compare/carry-over.ts';
+import { carryOver } from '#app/play/repeat/carry-over.ts';
 import type { Branch } from '#app/run/branch.ts';
 import { replayInSlices } from '#app/run/replay-in-slices.ts';
 import { items } from '#base/sequence.ts';

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import type { Lab } from '#app/lab.ts';
 import { changeRun, changeSteps } from '#app/play/compare/change-run.ts';
-import { stepsOf } from '#app/play/compare/step-list.ts';
+import { stepsOf } from '#app/play/repeat/step-list.ts';
 import { repeatSteps } from '#app/play/steps/edit.ts';
 import { controllerOf } from '#app/play/stepping/controller.ts';
 import { openingScenario } from '#model/scenario-preset.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { carryOver } from '#app/play/compare/carry-over.ts';
+import { carryOver } from '#app/play/repeat/carry-over.ts';
 import { forProtocol } from '#app/play/compare/other-protocol.ts';
 import { runOf } from '#app/site/exports/events.ts';
 import { formats } from '#app/site/exports/formats.ts';

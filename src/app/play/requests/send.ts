@@ -10,7 +10,7 @@ import { isSendingTraffic } from '#model/clients.ts';
 import { heldFor } from '#model/detours.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { contactsOf, runningAmong } from '#model/reach.ts';
-import { addressRequest, routeOf, type Cluster } from './address.ts';
+import { addressRequest, routeOf, type Cluster } from '#app/run/address-request.ts';
 import { isWorkload, isWrite, parseIfValid } from '#app/plugins/command-kinds.ts';
 import { cancelStoryRequests } from './script.ts';
 

@@ -1,5 +1,5 @@
 /** Prints and reads the text of the Action field, which uses the page's words, such as `write x = 2 on n3`. */
-import { buttonOf } from '#app/play/compare/clicks.ts';
+import { buttonOf } from '#app/play/repeat/clicks.ts';
 import { isCommand, typedCommand } from '#app/play/faults/typed-command.ts';
 import { clientsOf, type Branch } from '#app/run/branch.ts';
 import type { Step } from '#app/run/steps.ts';
@@ -9,12 +9,11 @@ import { nodesOf } from '#model/choice-nodes.ts';
 import type { Choice, ChoiceOf } from '#model/choice.ts';
 import { withPlannedClients } from '#model/clients.ts';
 import { printLinks } from '#model/link-text.ts';
-import { PlanSyntaxError } from '#model/plan-syntax-error.ts';
 import { ALL_WRITES, beginsPhrase, requireOneRequest, translatePlanLine } from '#model/plan-words.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { sentence, type Sentence } from '#model/sentence.ts';
 import { assignmentsIn } from '#model/strings/en-phrases.ts';
-import { isVerb, parse, print, readingWithoutExtraWords } from '#model/text.ts';
+import { isVerb, parse, print } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';
 import { stepStrings } from './strings/en.ts';
 
@@ -120,10 +119,7 @@ function splitActions(text: string): readonly string[] {
 
 function readLine(scenario: Scenario, text: string): Choice {
   if (text.startsWith('hold request ')) return parse(text);
-  const line = translatePlanLine(NO_TIME + text, scenario);
-  const reading = readingWithoutExtraWords(line);
-  if (reading !== null) throw new PlanSyntaxError((say) => say.extraWords(reading.slice(NO_TIME.length)));
-  return parse(line.slice(NO_TIME.length));
+  return parse(translatePlanLine(NO_TIME + text, scenario).slice(NO_TIME.length));
 }
 
 /** Reads `[sender:] command [on server]`, where the command is typed as in the Request dialog. Returns null for any other text. */

@@ -3,7 +3,7 @@ import type { Lab } from '#app/lab.ts';
 import { changeSteps, moveStep } from '#app/play/compare/change-run.ts';
 import { resizeRun } from '#app/play/compare/resize-run.ts';
 import { compareWith } from '#app/play/compare/start.ts';
-import { stepsOf } from '#app/play/compare/step-list.ts';
+import { stepsOf } from '#app/play/repeat/step-list.ts';
 import { allRepairsAt } from '#app/play/faults/heal.ts';
 import { sendTyped } from '#app/play/requests/send.ts';
 import { controllerOf } from '#app/play/stepping/controller.ts';

@@ -6,7 +6,7 @@ import { execFileSync } from 'node:child_process';
 import { describe, expect, test } from 'vitest';
 import type { Lab } from '#app/lab.ts';
 import { changeSteps } from '#app/play/compare/change-run.ts';
-import { stepsOf } from '#app/play/compare/step-list.ts';
+import { stepsOf } from '#app/play/repeat/step-list.ts';
 import { allRepairsAt } from '#app/play/faults/heal.ts';
 import { serverActions } from '#app/play/faults/server-actions.ts';
 import { routeAction, sendTyped } from '#app/play/requests/send.ts';

@@ -2,7 +2,7 @@
 import { loadConclusions, type Concluded } from '#app/narration/rounds/conclusion/conclude.ts';
 import { loadVoice } from '#app/narration/rounds/voice.ts';
 import { resultsAt } from '#app/narration/verdicts/outcome-at.ts';
-import { carriedMoments } from '#app/play/compare/carry-over.ts';
+import { carriedMoments } from '#app/play/repeat/carry-over.ts';
 import type { Branch } from '#app/run/branch.ts';
 import { items } from '#base/sequence.ts';
 import { PROMISES } from '#checks/properties.ts';

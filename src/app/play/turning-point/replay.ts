@@ -1,5 +1,5 @@
 /** Replays a run with a change, and lets it run on past its original end. */
-import { carriedMoments } from '#app/play/compare/carry-over.ts';
+import { carriedMoments } from '#app/play/repeat/carry-over.ts';
 import { extend, firstBranch, type Branch } from '#app/run/branch.ts';
 import type { Millis } from '#model/protocol.ts';
 

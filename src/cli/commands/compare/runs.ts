@@ -1,8 +1,8 @@
 /** Builds the two runs from the arguments of `compare`. */
 import type { Branch } from '#app/run/branch.ts';
-import type { Setup } from '#app/play/compare/counterpart.ts';
-import type { CastLine } from '#app/play/compare/cast-plan.ts';
-import { explainMiss } from '#app/play/compare/outcome-text.ts';
+import type { Setup } from '#app/play/repeat/counterpart.ts';
+import type { CastLine } from '#app/play/repeat/cast-plan.ts';
+import { explainMiss } from '#app/play/repeat/outcome-text.ts';
 import { forProtocol } from '#app/play/compare/other-protocol.ts';
 import { startProblem } from '#app/share/start-problem.ts';
 import { secondRunInFile } from '#app/play/compare/pair-file.ts';

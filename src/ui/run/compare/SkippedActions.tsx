@@ -1,8 +1,8 @@
 /** Lists the plan lines and actions that run B would skip, before the comparison starts. */
 import { useEffect, useState } from 'react';
 import { inSlices } from '#app/run/slices.ts';
-import { findSkipped } from '#app/play/compare/carry-over.ts';
-import type { Setup } from '#app/play/compare/counterpart.ts';
+import { findSkipped } from '#app/play/repeat/carry-over.ts';
+import type { Setup } from '#app/play/repeat/counterpart.ts';
 import type { Translated } from '#app/play/compare/other-protocol.ts';
 import { LETTERS } from '#app/play/compare/pair.ts';
 import { comparisonStrings } from '#app/play/compare/strings/en.ts';

@@ -2,7 +2,7 @@
 import type { Miss, StepNote } from '#app/run/steps.ts';
 import type { Language } from '#model/language.ts';
 import { explainRefusal } from '#model/strings/strings.ts';
-import { outcomeStrings } from './strings/en-outcomes.ts';
+import { outcomeStrings } from './strings/en.ts';
 
 /** Returns a clause, such as "n3 is up". */
 export function explainMiss(miss: Miss, language: Language): string {

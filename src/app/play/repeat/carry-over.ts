@@ -131,11 +131,16 @@ class Repeater {
       this.run.script.push([this.world.seq, at, choice]);
       yield this.append(moment);
     }
+    const pairs = comparablePairs(step, attempt);
+    const idle = pairs.filter(([was, now]) => isIdleAt(this.run, now) && !isIdleAt(step.made!.run, was));
+    notes.push(
+      ...this.notesOn(
+        step,
+        pairs.filter((pair) => !idle.includes(pair)),
+      ),
+    );
     const choices = events.map(({ choice }) => choice);
-    if (choices.length === 1 && isIdleAt(this.run, seq + 1) && step.made && !isIdleAt(step.made.run, step.made.seq + 1))
-      return { step, at, seq, choices, miss: miss ?? { kind: 'unchanged' }, notes };
-    if (choices.length > 0) notes.push(...this.notesOn(step, seq));
-    return { step, at, seq, choices, miss, notes };
+    return { step, at, seq, choices, miss: miss ?? (idle.length > 0 ? { kind: 'unchanged' } : null), notes };
   }
 
   /** By default, a run that is still in step ends at the same event as the original, and any other at the same time. */
@@ -189,22 +194,33 @@ class Repeater {
     return null;
   }
 
-  /** Compares the main choice of a step whose events follow `seq`. A request comes last in its step, and a crash first. */
-  private notesOn(step: Step, seq: number): readonly StepNote[] {
-    const { made, choices, isHeal } = step;
-    if (made === undefined || isHeal) return [];
-    const isRequest = choices.at(-1)!.type === 'request';
-    const original = occurrenceAt(made.run, made.seq + (isRequest ? choices.length : 1));
-    const repeated = occurrenceAt(this.run, isRequest ? this.world.seq : seq + 1);
-    if (original === null || repeated === null) return [];
-    const keys = this.hasNotedKeys ? [] : keysNote(original, repeated);
-    this.hasNotedKeys ||= keys.length > 0;
-    return [...notesOn(original, repeated, (id) => this.castFor(step).partnerOf(id) ?? id), ...keys];
+  private notesOn(step: Step, pairs: readonly EventPair[]): readonly StepNote[] {
+    const notes = pairs.flatMap(([was, now]) => {
+      const original = occurrenceAt(step.made!.run, was);
+      const repeated = occurrenceAt(this.run, now);
+      const keys = this.hasNotedKeys ? [] : keysNote(original, repeated);
+      this.hasNotedKeys ||= keys.length > 0;
+      return [...notesOn(original, repeated, (id) => this.castFor(step).partnerOf(id) ?? id), ...keys];
+    });
+    return [...new Map(notes.map((note) => [JSON.stringify(note), note])).values()];
   }
 }
 
-function occurrenceAt({ plugin, scenario, moments }: Replay, seq: number): Occurrence | null {
-  const moment = moments[seq];
-  if (moment === undefined) return null;
-  return { plugin, scenario, world: moments[seq - 1]!.world, choice: moment.choice!, after: moment.world };
+/** The numbers of an original event and of the one that repeats it. */
+type EventPair = readonly [was: number, now: number];
+
+/** Heal always means the same, and the choices that prepare a request have no meaning of their own. */
+function comparablePairs({ made, choices, isHeal }: Step, { events }: Attempt): readonly EventPair[] {
+  if (made === undefined || isHeal) return [];
+  const first = choices.at(-1)!.type === 'request' ? choices.length - 1 : 0;
+  return [...choices.keys()].slice(first).flatMap((index): EventPair[] => {
+    const event = events.find((one) => one.index === index);
+    const was = made.seq + index + 1;
+    return event === undefined || was >= made.run.moments.length ? [] : [[was, event.moment.world.seq]];
+  });
+}
+
+function occurrenceAt({ plugin, scenario, moments }: Replay, seq: number): Occurrence {
+  const { choice, world } = moments[seq]!;
+  return { plugin, scenario, world: moments[seq - 1]!.world, choice: choice!, after: world };
 }

@@ -20,7 +20,9 @@ const en = {
       leads ? `${node} is now the leader here.` : `${node} is no longer the leader here.`,
     status: (node: NodeId, status: NodeStatus) => `${node} is now ${STATUSES[status]} at this point.`,
     side: (node: NodeId, size: number, total: number) =>
-      `${node} is now on a side with ${size} of the ${total} servers.`,
+      size === total
+        ? `${node} is no longer cut off here.`
+        : `${node} is now on a side with ${size} of the ${total} servers.`,
     leaderSide: (node: NodeId, size: number, total: number) =>
       `This now leaves the leader, ${node}, on a side with ${size} of the ${total} servers.`,
     split: (sizes: readonly number[]): string =>

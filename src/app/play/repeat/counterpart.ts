@@ -2,7 +2,7 @@
  * Translates a choice from one run to another. Nodes are matched by name or role, and messages by their endpoints and
  * type. Within one protocol, a fault is repeated by name, so that `restart n3` undoes `crash n3` in both runs.
  */
-import { readdressRequest } from '#app/play/requests/address.ts';
+import { readdressRequest } from '#app/run/address-request.ts';
 import { viewOf } from '#app/plugins/plugin-view.ts';
 import { planLineProblem } from '#app/share/plan-line-problem.ts';
 import { problemIn } from '#app/share/scenario.ts';

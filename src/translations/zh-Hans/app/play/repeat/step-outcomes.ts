@@ -1,4 +1,4 @@
-import type { outcomeStrings } from '#app/play/compare/strings/en-outcomes.ts';
+import type { outcomeStrings } from '#app/play/repeat/strings/en.ts';
 import { formatNumber } from '#base/english.ts';
 import { translate } from '#model/translation.ts';
 import { zh } from '#translations/zh-Hans/zh-text.ts';
@@ -17,7 +17,8 @@ export const table = translate<typeof outcomeStrings>('step-outcomes', {
       `为等待 Leader 推迟了 ${formatNumber(time)} ms，${isScript ? '脚本的其余部分' : '你的后续步骤'}随之顺延。`,
     role: (node, leads) => (leads ? zh`${node} 此时已是 Leader。` : zh`${node} 此时不再是 Leader。`),
     status: (node, status) => zh`${node} 此时${STATUSES[status]}。`,
-    side: (node, size, total) => zh`现在 ${node} 所在的一侧有 ${size} 个节点（共 ${total} 个）。`,
+    side: (node, size, total) =>
+      size === total ? zh`${node} 此时不再被隔开。` : zh`现在 ${node} 所在的一侧有 ${size} 个节点（共 ${total} 个）。`,
     leaderSide: (node, size, total) =>
       zh`现在这一步之后，Leader ${node} 所在的一侧有 ${size} 个节点（共 ${total} 个）。`,
     split: (sizes) =>

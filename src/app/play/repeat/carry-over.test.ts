@@ -100,6 +100,12 @@ describe('an edit', () => {
     expect(await withoutFirst(run)).toEqual([`mend n2-n3 / Not done: ${explainMiss({ kind: 'unchanged' }, 'en')}`]);
   });
 
+  test('checks each of several repairs in one step', async () => {
+    const run = click(cluster(3, 'n1'), '100 cut n2-n3; 110 crash n3; 120 pause n2');
+    for (const line of ['restart n3', 'mend n2-n3']) playAction(run, [200, parse(line)]);
+    expect((await withoutFirst(run)).at(-1)).toMatch('restart n3; mend n2-n3 / Not done: ');
+  });
+
   test('does not let a heartbeat stand in for an entry', async () => {
     const run = click(cluster(3, 'n1'), '200 request c1>n1 put x 1');
     const entryIn = ({ moments }: Branch) =>

@@ -26,7 +26,8 @@ import { ownSpares } from './spares.ts';
 export type Replay = Pick<Branch, 'plugin' | 'scenario' | 'script' | 'moments'>;
 
 export interface Attempt {
-  readonly events: readonly { readonly choice: Choice; readonly moment: Moment }[];
+  /** `index` is the step's choice that the event repeats. It is null for a client that had to be added first. */
+  readonly events: readonly { readonly choice: Choice; readonly moment: Moment; readonly index: number | null }[];
   readonly miss: Miss | null;
 }
 
@@ -34,18 +35,18 @@ export interface Attempt {
 export function attemptStep(step: Step, run: Replay, at: Millis, cast: Cast): Attempt {
   const events: Attempt['events'][number][] = [];
   let { world } = run.moments.at(-1)!;
-  const make = (wanted: Choice): Miss | null => {
+  const make = (wanted: Choice, index: number | null = null): Miss | null => {
     // As in `Run.choose`, links get the order in which a saved run has them. Otherwise the replay would drift.
     const choice = 'links' in wanted ? parse(print(wanted)) : wanted;
     const refused = refusal(run.scenario, world, choice, run.plugin.protocol);
     if (refused !== null) return refused;
     const moment = nextMoment(run, world, [at, choice]);
-    events.push({ choice, moment });
+    events.push({ choice, moment, index });
     world = moment.world;
     return null;
   };
   if (step.isHeal) {
-    allRepairsAt(run, world.seq).forEach(make);
+    allRepairsAt(run, world.seq).forEach((repair) => make(repair));
     return { events, miss: events.length === 0 ? { kind: 'nothing-to-heal' } : null };
   }
   const misses = step.choices.map((choice, index) => {
@@ -55,7 +56,7 @@ export function attemptStep(step: Step, run: Replay, at: Millis, cast: Cast): At
       make({ type: 'client', node: choice.node, to: servers.find((id) => id === choice.to) ?? servers[0]! });
     }
     const choices = translate(step, index, { ...run, world }, cast);
-    return 'kind' in choices ? choices : (choices.map(make).find((miss) => miss !== null) ?? null);
+    return 'kind' in choices ? choices : (choices.map((one) => make(one, index)).find((miss) => miss !== null) ?? null);
   });
   const isRequest = step.choices.at(-1)!.type === 'request';
   if (isRequest && misses.at(-1) !== null) return { events: [], miss: misses.at(-1)! };
