@@ -23,7 +23,7 @@ import {
 } from '#testing/edited-steps.ts';
 import { goTo, idleLab, settled } from '#testing/idle-lab.ts';
 import { openLinkOf } from '#testing/walk/walker.ts';
-import { canEditSteps } from './access.ts';
+import { canEditSteps } from '#app/play/compare/step-access.ts';
 import { repeatSteps } from './edit.ts';
 import { stepsLeftBehind } from './rows.ts';
 
@@ -219,7 +219,7 @@ describe('the form', () => {
     [{ action: ' ' }, /^action: Type an action/],
     [{ action: 'crsh n1' }, /^action: .*crash/],
     [{ action: 'crash n9' }, /^action: .*n9/],
-    [{ action: 'crash n1 n2' }, /^action: .*crash n1/],
+    [{ action: 'crash n1 for 2s' }, /^action: .*crash n1/],
     [{ action: 'write x = 2 on n9' }, /^action: .*n9/],
     [{ action: 'write x' }, /^action: .*write x = 1/],
     [{ action: 'write x = 1, y = 2' }, /^action: .*one request/],

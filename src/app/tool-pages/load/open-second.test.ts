@@ -1,6 +1,6 @@
 /** @module-tag slow */
 import { expect, test, vi } from 'vitest';
-import { hasSteps } from '#app/play/steps/access.ts';
+import { hasSteps } from '#app/play/compare/step-access.ts';
 import { linkTo, openFileText, openFragment, sharedRun } from '#app/site/address/address.ts';
 import { exportNames, exportRun } from '#app/site/exports/export-run.ts';
 import { Lab } from '#app/lab.ts';

@@ -1,7 +1,7 @@
 /** The menu of a flag. It lists the flag's actions, with buttons to go to each and to open the list of steps. */
 import { Popover } from '@base-ui/react/popover';
 import type { RefObject } from 'react';
-import { canEditSteps, openSteps } from '#app/play/steps/access.ts';
+import { canEditSteps, openSteps } from '#app/play/compare/step-access.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { useControl } from '#ui/run/use-controller.ts';
 import { useLab, useStrings } from '#ui/shared/use-lab.ts';

@@ -12,7 +12,7 @@ import {
   type Ref,
   type RefObject,
 } from 'react';
-import { canEditSteps } from '#app/play/steps/access.ts';
+import { canEditSteps } from '#app/play/compare/step-access.ts';
 import type { Branch } from '#app/run/branch.ts';
 import { joinClauses } from '#base/prose.ts';
 import type { Millis } from '#model/protocol.ts';
