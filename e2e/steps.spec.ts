@@ -135,8 +135,8 @@ const CHANGES: readonly (readonly [name: string, change: (lab: Lab) => Promise<v
     'a setting',
     async (lab) => {
       await lab.openRules('Settings');
-      await lab.details.getByRole('switch', { name: 'Pre-vote', exact: true }).click();
-      await expect(lab.details.getByRole('switch', { name: 'Pre-vote', exact: true })).toBeChecked();
+      await lab.details.getByRole('switch', { name: /^Pre-vote/ }).click();
+      await expect(lab.details.getByRole('switch', { name: /^Pre-vote/ })).toBeChecked();
     },
   ],
 ];

@@ -2,7 +2,6 @@ import { expect, test } from 'vitest';
 import { HostError, type Host } from '#hosts/nodes/host.ts';
 import { InPlaceHost } from '#hosts/nodes/in-place-host.ts';
 import { replay } from '#kernel/replay.ts';
-import type { Choice } from '#model/choice.ts';
 import { parse, print } from '#model/text.ts';
 import plugin from '#protocols/raft/index.ts';
 import { eventually } from '#testing/eventually.ts';
