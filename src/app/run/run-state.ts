@@ -121,3 +121,17 @@ export function refusalOfAll(state: Omit<RunState, 'rest'>, choices: readonly Ch
 export function momentOf({ branch, cursor }: Pick<RunState, 'branch' | 'cursor'>): Moment {
   return branch.moments[cursor]!;
 }
+
+/** What is said about the run on screen also applies to a new run of the same scenario. */
+export function descriptionOf(
+  { branch, about, provenance }: RunState,
+  scenario: Scenario,
+): Pick<RunState, 'about' | 'provenance'> {
+  if (scenario === branch.scenario) return { about, provenance };
+  const hasRandomSettings = provenance.hasRandomSettings === true && scenario.config === branch.scenario.config;
+  const keepsCode = provenance.keepsCode === true && scenario.uncorrected !== undefined;
+  return {
+    about: '',
+    provenance: { ...(hasRandomSettings && { hasRandomSettings }), ...(keepsCode && { keepsCode }) },
+  };
+}
