@@ -3,7 +3,12 @@ import { buttonOf } from '#app/play/repeat/clicks.ts';
 import { isCommand, typedCommand } from '#app/play/faults/typed-command.ts';
 import { clientsOf, type Branch } from '#app/run/branch.ts';
 import type { Step } from '#app/run/steps.ts';
-import { planErrorSentence, planLineProblem, suggestRequest } from '#app/share/plan-line-problem.ts';
+import {
+  planErrorSentence,
+  planLineProblem,
+  requireWholeOperation,
+  suggestRequest,
+} from '#app/share/plan-line-problem.ts';
 import { problemIn } from '#app/share/scenario.ts';
 import { nodesOf } from '#model/choice-nodes.ts';
 import type { Choice, ChoiceOf } from '#model/choice.ts';
@@ -101,6 +106,7 @@ export function readAction(branch: Branch, typed: string): Action | Sentence {
       scenario,
       action.choices.map((choice) => [0, choice]),
     );
+    for (const choice of action.choices) requireWholeOperation(plugin, choice);
     const problems = action.choices.map((choice) => planLineProblem(plugin, withClients, choice));
     return problems.find((problem) => problem !== null) ?? action;
   } catch (error) {

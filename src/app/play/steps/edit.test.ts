@@ -205,6 +205,20 @@ describe('the form', () => {
     expect(scriptOf(lab)).toEqual(script);
   });
 
+  test('refuses words after an operator’s command', async () => {
+    const lab = await idleLab(twoPhase, openingScenario(twoPhase).scenario);
+    expect(await submitStep(lab, null, { time: '50', action: 'n2: vote no twice' })).toMatch(/^action: /);
+    expect(await submitStep(lab, null, { time: '50', action: 'n2: vote no' })).toBeNull();
+  });
+
+  test('keeps a script’s request able to reach its server', async () => {
+    const plan = parsePlan('700ms partition n3 | n1,n2,c1\n750ms route request c1>n3 put x 1');
+    const lab = await idleLab(raft, { ...story, plan }, 900);
+    expect(listedActions(lab).at(-1)).toBe('write x = 1 on n3');
+    await submitStep(lab, 1, { action: 'write x = 2 on n3' });
+    expect(printPlan(branchOf(lab).scenario.plan.slice(1))).toBe('750ms route request c1>n3 put x 2');
+  });
+
   test('reads a transaction', async () => {
     const lab = await idleLab(twoPhase, { ...openingScenario(twoPhase).scenario, plan: [] });
     await submitStep(lab, null, { time: '100', action: 'write x = 1, y = 2' });
