@@ -107,3 +107,9 @@ test.for([
     expect(same / steps.length).toBeGreaterThanOrEqual(share);
   },
 );
+
+test('a slow server whose fault shrinks to one link is noted', async () => {
+  const { resized } = await measure({ name: '', subject: 'raft', size: 3, seed: 320 });
+  const { outcome } = resized.find((one) => one.outcome.choices[0]?.type === 'slow')!;
+  expect(outcome.notes).toContainEqual({ kind: 'one-link' });
+});

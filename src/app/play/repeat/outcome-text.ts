@@ -39,6 +39,8 @@ export function explainNote(note: StepNote, language: Language): string {
       return notes.leaderSide(note.node, note.size, note.total);
     case 'leaderless':
       return notes.leaderless;
+    case 'one-link':
+      return notes.oneLink;
     case 'keys':
       return notes.keys(note.servers);
   }

@@ -25,6 +25,7 @@ export function notesOn(original: Occurrence, repeated: Occurrence, partnerOf: (
   const notes = [
     ...targetPairs(original, repeated, partnerOf).flatMap(([was, node]) => targetNote(original, was, repeated, node)),
     ...splitNote(original, repeated),
+    ...oneLinkNote(original, repeated),
   ];
   return [...new Map(notes.map((note) => ['node' in note ? note.node : note.kind, note])).values()];
 }
@@ -65,6 +66,16 @@ function targetNote(original: Occurrence, was: NodeId, repeated: Occurrence, nod
   const hadMajority = isMajority(original, memberSideOf(original, original.world, was));
   if (side.length === 0 || isMajority(repeated, side) === hadMajority) return [];
   return [{ kind: 'side', node, size: side.length, total: membersOf(repeated).length }];
+}
+
+function oneLinkNote(original: Occurrence, repeated: Occurrence): StepNote[] {
+  const { choice, scenario } = repeated;
+  if (choice.type === 'cut' || !('links' in choice) || CATEGORY[choice.type] !== 'fault') return [];
+  const servers = new Set(nodesOf(choice).filter((id) => scenario.servers.includes(id)));
+  const wasAimedAtOne = targetsOf(original).length === 1;
+  return wasAimedAtOne && targetsOf(repeated).length === 2 && servers.size === 2 && scenario.servers.length > 2
+    ? [{ kind: 'one-link' }]
+    : [];
 }
 
 /** Compares what a change of links does to the sides, to the majority and to the leader. */

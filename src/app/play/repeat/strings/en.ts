@@ -30,6 +30,7 @@ const en = {
         ? 'The cluster is now in one piece after this step.'
         : `This now leaves sides of ${joinList(sizes.map(String))} servers.`,
     leaderless: 'There is now no leader at this point.',
+    oneLink: 'This now affects only one link between servers.',
     keys: (servers: number) => `With ${servers} ${plural(servers, 'server')}, keys belong to other servers.`,
   },
 };
