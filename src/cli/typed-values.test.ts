@@ -261,7 +261,7 @@ describe('a value that is not in force', () => {
     ['row-lock --set lease=10s --set expiry=never', 'lease has no effect with expiry=never'],
     ['paxos --set gridColumns=1', 'gridColumns has no effect with quorums=majority'],
     ['paxos --set quorums=custom --set phase1=1', 'phase1 is 1, but the run uses 4'],
-    ['ring --scenario clockwise-write --set tokens=2', 'Set positions= to use it'],
+    ['ring --servers 3 --set positions=n1:0,n2:120,n3:240 --set tokens=2', 'Set positions= to use it'],
     ['three-phase --set Vc=2', 'Vc has no effect'],
     ['two-phase --set acceptors=n2', 'acceptors has no effect with paxosCommit=false'],
     ['sharded --set joined=4', 'joined is 4, but the run uses 3'],
