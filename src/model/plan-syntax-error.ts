@@ -1,4 +1,5 @@
 /** An error in the text of a choice. The parser knows no scenario, so a caller that does can change the nodes in its hint. */
+import { nearestName } from '#base/names.ts';
 import type { Language } from './language.ts';
 import { sentence, TextError, type Sentence } from './sentence.ts';
 import type { ExampleNodes, TextStrings } from './strings/en.ts';
@@ -26,5 +27,19 @@ export class PlanSyntaxError extends TextError {
     return examples.length < 2
       ? this.said
       : render(this.say, { servers: examples, client: clients[0] ?? examples[1]! });
+  }
+}
+
+/** A line begins with a word that is no action. */
+export class UnknownActionError extends PlanSyntaxError {
+  readonly word: string;
+  /** Whether the message suggests the action that was probably meant. */
+  readonly hasSuggestion: boolean;
+
+  constructor(word: string, known: readonly string[]) {
+    const nearest = nearestName(word, known);
+    super((text) => text.notAChoice(word, known, nearest));
+    this.word = word;
+    this.hasSuggestion = nearest !== null;
   }
 }

@@ -14,6 +14,7 @@ import { nodesOf } from '#model/choice-nodes.ts';
 import type { Choice, ChoiceOf } from '#model/choice.ts';
 import { withPlannedClients } from '#model/clients.ts';
 import { printLinks } from '#model/link-text.ts';
+import { UnknownActionError } from '#model/plan-syntax-error.ts';
 import { ALL_WRITES, beginsPhrase, requireOneRequest, translatePlanLine } from '#model/plan-words.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { sentence, type Sentence } from '#model/sentence.ts';
@@ -69,11 +70,19 @@ function printRequest(branch: Branch, request: ChoiceOf<'request'>): string {
   return texts.find(isReadBack) ?? print(request);
 }
 
-/** A request of this subject, for the hint below the field. */
-export function exampleRequest(branch: Branch): string | null {
-  const [node] = branch.scenario.clients;
+/** Some actions that this subject accepts, for the hint below the field. */
+export function exampleActions(branch: Branch): readonly string[] {
+  const { servers, clients } = branch.scenario;
+  const [first, second] = [...servers, ...clients];
+  const [node] = clients;
   const [command] = branch.plugin.commands.examples;
-  return node === undefined || command === undefined ? null : printRequest(branch, { type: 'request', node, command });
+  return [
+    `crash ${first}`,
+    `isolate ${first}`,
+    ...(second === undefined ? [] : [`cut ${first}-${second}`, `restore ${first}-${second}`]),
+    ...(node === undefined || command === undefined ? [] : [printRequest(branch, { type: 'request', node, command })]),
+    'heal',
+  ];
 }
 
 function printFault(choice: Choice): string {
@@ -110,8 +119,15 @@ export function readAction(branch: Branch, typed: string): Action | Sentence {
     const problems = action.choices.map((choice) => planLineProblem(plugin, withClients, choice));
     return problems.find((problem) => problem !== null) ?? action;
   } catch (error) {
-    return suggestRequest(plugin, scenario, NO_TIME + text) ?? planErrorSentence(error, plugin, scenario);
+    return suggestRequest(plugin, scenario, NO_TIME + text) ?? explainError(branch, scenario, error);
   }
+}
+
+/** A plan's message for an unknown word lists every action, which is too long for a field. */
+function explainError(branch: Branch, scenario: Scenario, error: unknown): Sentence {
+  if (!(error instanceof UnknownActionError) || error.hasSuggestion)
+    return planErrorSentence(error, branch.plugin, scenario);
+  return sentence((language) => stepStrings[language].errors.unknownAction(error.word, exampleActions(branch)));
 }
 
 function holdsSeveralRequests(text: string): boolean {

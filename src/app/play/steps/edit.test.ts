@@ -232,6 +232,7 @@ describe('the form', () => {
     [{ time: '601 s' }, /^time: .* up to 600 s/],
     [{ action: ' ' }, /^action: Type an action/],
     [{ action: 'crsh n1' }, /^action: .*crash/],
+    [{ action: 'fail link' }, /^action: “fail” is not an action\. Try one of these: crash n1 .* cut n1-n2 .* heal$/],
     [{ action: 'crash n9' }, /^action: .*n9/],
     [{ action: 'crash n1 for 2s' }, /^action: .*crash n1/],
     [{ action: 'write x = 2 on n9' }, /^action: .*n9/],

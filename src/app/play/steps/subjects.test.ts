@@ -25,7 +25,7 @@ import { commandLine } from '#testing/command-line.ts';
 import { branchOf, deleteStep, listedActions, listedRows, submitStep } from '#testing/edited-steps.ts';
 import { goTo, idleLab, settled } from '#testing/idle-lab.ts';
 import { ownFile } from '#testing/own-files.ts';
-import { exampleRequest, printAction, readAction, shownChoices } from './action-text.ts';
+import { exampleActions, printAction, readAction, shownChoices } from './action-text.ts';
 import { commandFor } from './command-text.ts';
 import { planOf } from './plan-text.ts';
 import { rowOf } from './rows.ts';
@@ -109,10 +109,12 @@ describe.each(plugins)('$name', ({ load }) => {
     }
   });
 
-  test('the request that the form suggests can be added', async () => {
+  test('the form’s examples are valid, and its request can be added', async () => {
     const plugin = await load();
     const lab = await idleLab(plugin, { ...openingScenario(plugin).scenario, plan: [] });
-    const action = exampleRequest(branchOf(lab))!;
+    const examples = exampleActions(branchOf(lab));
+    expect(examples.filter((text) => !('choices' in readAction(branchOf(lab), text)))).toEqual([]);
+    const action = examples.at(-2)!;
     expect(await submitStep(lab, null, { time: '500', action })).toBeNull();
     expect([listedActions(lab), stepsOf(branchOf(lab))[0]!.miss]).toEqual([[action], null]);
   });

@@ -17,6 +17,7 @@ export const table = translate<typeof stepStrings>('steps', {
     title: '本次运行的步骤',
     time: (time) => `${formatNumber(time)} ms`,
     hint: '修改任意一步，运行就会连同其余步骤一起重放。',
+    resized: '各步骤仍然针对原来的角色（例如 Leader），因此涉及的节点可能与之前不同。',
     empty: '你制造的故障和发送的请求会列在这里。',
     failed: (count) => `有 ${count} 个步骤无法执行。`,
     inComparison: '结束对比后才能编辑步骤。',
@@ -29,8 +30,7 @@ export const table = translate<typeof stepStrings>('steps', {
   form: {
     time: '时间',
     action: '操作',
-    examples: (node, request) =>
-      `例如：${[`crash ${node}`, `isolate ${node}`, ...(request === null ? [] : [request]), 'heal'].join(' · ')}`,
+    examples: (actions) => `例如：${actions.join(' · ')}`,
     save: '保存',
     add: '添加',
     cancel: '取消',
@@ -45,6 +45,7 @@ export const table = translate<typeof stepStrings>('steps', {
   errors: {
     time: (latest) => `请输入时间，例如 800 ms 或 1.5 s，最大为 ${formatNumber(Math.floor(latest / 1000))} s。`,
     noAction: '请输入操作，例如“crash n1”。',
+    unknownAction: (word, examples) => `“${word}”不是操作。可以试试：${examples.join(' · ')}`,
     oneRequest: '此专题一次只接受一个请求，请为每个请求添加一个步骤。',
     count: (most) => `请输入 1 到 ${most} 之间的整数。`,
     interval: (span) => `这些步骤历时 ${formatNumber(span)} ms，间隔必须比它更长。`,
