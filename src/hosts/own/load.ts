@@ -101,9 +101,21 @@ export function checkOwnTests(entries: string, source = ''): Tests {
 function requireValid(source: string, tests: Tests, plugin: OwnPlugin | null): void {
   for (const [title, test] of Object.entries(tests)) {
     const problem: TestProblem | null = testProblem(test, plugin);
-    if (problem !== null && problem.part?.[0] !== 'plan')
-      throw new SandboxError({ title, problem }, ...findPosition(source, [title, problem.quote]));
+    if (problem !== null && problem.part?.[0] !== 'plan') throw testError(source, title, problem);
   }
+}
+
+/** Throws a CodeError at the invalid plan line of this scenario, if it has one. */
+export function requireValidPlan(source: string, plugin: OwnPlugin, scenarioId: string | null): void {
+  const entry = Object.entries(plugin.description.scenarios)[plugin.scenarios.findIndex(({ id }) => id === scenarioId)];
+  if (entry === undefined) return;
+  const [title, test] = entry;
+  const problem = testProblem(test, plugin);
+  if (problem !== null) throw testError(source, title, problem);
+}
+
+function testError(source: string, title: string, problem: TestProblem): SandboxError {
+  return new SandboxError({ title, problem }, ...findPosition(source, [title, problem.quote]));
 }
 
 function withLines<T>(source: string, read: () => T): T {

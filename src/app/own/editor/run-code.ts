@@ -52,6 +52,9 @@ export async function runCode(editor: Editor): Promise<boolean> {
     const plugin = await loadTrusted(lab, source);
     const before = lab.store.getState();
     const isRepeated = ran !== null && ownCode(before.plugin.protocol.name) === ran && before.length > 1;
+    // A mistake in the plan of the scenario on screen must not replace its run by one without a plan.
+    if (isRepeated && before.plugin.scenarios.find(({ id }) => id === before.scenarioId)?.problem === undefined)
+      (await import('#hosts/own/load.ts')).requireValidPlan(source, plugin, before.scenarioId);
     const setup = isRepeated ? samePlan(before.branch, before.scenarioId, plugin) : null;
     const replay = setup === null ? null : await carryOverSafely(source, before.branch, setup, trial);
     signal.throwIfAborted();
