@@ -32,7 +32,7 @@ describe('as measured on PostgreSQL 15.18', { tags: 'slow' }, () => {
   });
 
   test('a read of a prepared row waits like FOR SHARE, and unlike a plain SELECT', () => {
-    expect(play(twoPhase, read.run, write.remedy).last.outcome).toBeNull();
+    expect(play(twoPhase, { ...read.run, until: 22_000 }, write.remedy).last.outcome).toBeNull();
     expect(play(twoPhase, read.run).last.outcome).toBe('fail');
   });
 
