@@ -113,3 +113,15 @@ test('a slow server whose fault shrinks to one link is noted', async () => {
   const { outcome } = resized.find((one) => one.outcome.choices[0]?.type === 'slow')!;
   expect(outcome.notes).toContainEqual({ kind: 'one-link' });
 });
+
+test('a slow server whose fault spreads to its new side is noted', async () => {
+  const { resized } = await measure({ name: '', subject: 'paxos', size: 3, seed: 521 });
+  const { outcome } = resized.find((one) => one.outcome.choices[0]?.type === 'slow')!;
+  expect(outcome.notes).toContainEqual({ kind: 'several-servers' });
+});
+
+test('a drawn line that cuts off the clients also does so in a larger cluster', async () => {
+  const { resized } = await measure({ name: '', subject: 'paxos', size: 3, seed: 521 });
+  const { outcome } = resized.find((one) => textOf(one.outcome) === '420ms cut n2-n3,n1-c1,n1-c2')!;
+  expect(outcome.choices[0]).toMatchObject({ groups: expect.arrayContaining([['n1'], ['c1', 'c2']]) });
+});

@@ -41,6 +41,8 @@ export function explainNote(note: StepNote, language: Language): string {
       return notes.leaderless;
     case 'one-link':
       return notes.oneLink;
+    case 'several-servers':
+      return notes.severalServers;
     case 'keys':
       return notes.keys(note.servers);
   }

@@ -124,7 +124,8 @@ function asPartition(links: readonly LinkId[], { scenario, world }: Situation): 
   const reachesOnly = (client: NodeId, side: Nodes): boolean =>
     sides.every((other) => other.some((id) => !isApart(client, id)) === (other === side));
   const groups = sides.map((side) => [...side, ...clients.filter((id) => reachesOnly(id, side))]);
-  return { type: 'partition', groups };
+  const cutOff = clients.filter((client) => scenario.servers.every((id) => isApart(client, id)));
+  return { type: 'partition', groups: cutOff.length === 0 ? groups : [...groups, cutOff] };
 }
 
 /** One end of a link: a single node, or a whole side if the choice treats all its servers alike. */

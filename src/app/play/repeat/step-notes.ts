@@ -25,7 +25,7 @@ export function notesOn(original: Occurrence, repeated: Occurrence, partnerOf: (
   const notes = [
     ...targetPairs(original, repeated, partnerOf).flatMap(([was, node]) => targetNote(original, was, repeated, node)),
     ...splitNote(original, repeated),
-    ...oneLinkNote(original, repeated),
+    ...extentNote(original, repeated),
   ];
   return [...new Map(notes.map((note) => ['node' in note ? note.node : note.kind, note])).values()];
 }
@@ -68,14 +68,13 @@ function targetNote(original: Occurrence, was: NodeId, repeated: Occurrence, nod
   return [{ kind: 'side', node, size: side.length, total: membersOf(repeated).length }];
 }
 
-function oneLinkNote(original: Occurrence, repeated: Occurrence): StepNote[] {
+/** A fault of one server's links can shrink to a single link, or spread to the servers on its side. */
+function extentNote(original: Occurrence, repeated: Occurrence): StepNote[] {
   const { choice, scenario } = repeated;
   if (choice.type === 'cut' || !('links' in choice) || CATEGORY[choice.type] !== 'fault') return [];
   const servers = new Set(nodesOf(choice).filter((id) => scenario.servers.includes(id)));
-  const wasAimedAtOne = targetsOf(original).length === 1;
-  return wasAimedAtOne && targetsOf(repeated).length === 2 && servers.size === 2 && scenario.servers.length > 2
-    ? [{ kind: 'one-link' }]
-    : [];
+  if (targetsOf(original).length !== 1 || targetsOf(repeated).length === 1 || scenario.servers.length <= 2) return [];
+  return [{ kind: servers.size === 2 ? 'one-link' : 'several-servers' }];
 }
 
 /** Compares what a change of links does to the sides, to the majority and to the leader. */

@@ -31,6 +31,7 @@ const en = {
         : `This now leaves sides of ${joinList(sizes.map(String))} servers.`,
     leaderless: 'There is now no leader at this point.',
     oneLink: 'This now affects only one link between servers.',
+    severalServers: 'This now affects the links of several servers.',
     keys: (servers: number) => `With ${servers} ${plural(servers, 'server')}, keys belong to other servers.`,
   },
 };

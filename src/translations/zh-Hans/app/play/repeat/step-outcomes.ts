@@ -25,6 +25,7 @@ export const table = translate<typeof outcomeStrings>('step-outcomes', {
       sizes.length === 1 ? '现在这一步之后集群是连通的。' : `现在这一步之后，各侧分别有 ${sizes.join('、')} 个节点。`,
     leaderless: '现在此时没有 Leader。',
     oneLink: '现在这一步只影响节点之间的一条链路。',
+    severalServers: '现在这一步会影响多个节点的链路。',
     keys: (servers) => `集群有 ${servers} 个节点时，键归属于其他节点。`,
   },
 });
