@@ -129,7 +129,7 @@ const CHANGES: readonly (readonly [name: string, change: (lab: Lab) => Promise<v
       await lab.page.getByRole('menuitemradio', { name: '5 servers' }).click();
       await expect(lab.node('n5')).toBeVisible();
       await expect(rowsOf(lab)).toHaveText([/Write x = 1/, /Crash n\d/, /Restart n\d/]);
-      await expect(lab.page.getByText('The steps have kept their roles')).toBeVisible();
+      await expect(lab.page.getByText('At a new size, steps follow roles')).toBeVisible();
     },
   ],
   [

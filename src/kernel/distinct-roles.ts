@@ -1,4 +1,4 @@
-/** Gives each role in a plan line a node of its own, so that `crash follower,follower` crashes two servers. */
+/** Resolves the roles in a plan line to different nodes, so that `crash follower,follower` crashes two servers. */
 import type { Choice, ChoiceOf } from '#model/choice.ts';
 import { isOpenRole, repeatedNames } from '#model/plan-roles.ts';
 import type { NodeId } from '#model/protocol.ts';

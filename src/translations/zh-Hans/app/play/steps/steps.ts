@@ -17,7 +17,7 @@ export const table = translate<typeof stepStrings>('steps', {
     title: '本次运行的步骤',
     time: (time) => `${formatNumber(time)} ms`,
     hint: '修改任意一步，运行就会连同其余步骤一起重放。',
-    resized: '各步骤仍然针对原来的角色（例如 Leader），因此涉及的节点可能与之前不同。',
+    resized: '节点数改变后，步骤按角色（例如 Leader）对应，因此涉及的节点可能已经不同。',
     empty: '你制造的故障和发送的请求会列在这里。',
     failed: (count) => `有 ${count} 个步骤无法执行。`,
     inComparison: '结束对比后才能编辑步骤。',
