@@ -35,7 +35,7 @@ const sharedOptions = {
   testTimeout: 30_000,
   hookTimeout: 30_000,
   expect: { poll: { timeout: 30_000 } },
-  setupFiles: ['src/testing/property-seed.ts'],
+  setupFiles: ['src/testing/property-seed.ts', 'src/testing/large-tables.ts'],
   provide: { propertySeed: Number(seedText) },
 };
 

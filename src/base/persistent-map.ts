@@ -64,23 +64,27 @@ export function withoutEntry<T>(map: PersistentMap<T>, key: string): PersistentM
 
 /** Returns the entries in no particular order. */
 export function entriesOf<T>({ root }: PersistentMap<T>): [key: string, value: T][] {
-  const below = (trie: Trie<T>): [string, T][] => {
-    if (trie === null) return [];
-    return Array.isArray(trie) ? trie.flatMap(below) : Object.entries(trie as { readonly [key: string]: T });
+  const entries: [string, T][] = [];
+  const collect = (trie: Trie<T>): void => {
+    if (Array.isArray(trie)) trie.forEach(collect);
+    else if (trie !== null) entries.push(...Object.entries(trie as { readonly [key: string]: T }));
   };
-  return below(root);
+  collect(root);
+  return entries;
 }
 
 /** The keys whose values are not identical in the two maps. It skips the parts that they share. */
 export function changedKeys<T>(a: PersistentMap<T>, b: PersistentMap<T>): readonly string[] {
-  const below = (one: Trie<T>, other: Trie<T>, level: number): readonly string[] => {
-    if (one === other) return [];
+  const keys: string[] = [];
+  const collect = (one: Trie<T>, other: Trie<T>, level: number): void => {
+    if (one === other) return;
     if (level < LEVELS) {
       const [left, right] = [one ?? NO_CHILDREN, other ?? NO_CHILDREN] as (readonly Trie<T>[])[];
-      return left!.flatMap((child, at) => below(child, right![at]!, level + 1));
+      return left!.forEach((child, at) => collect(child, right![at]!, level + 1));
     }
     const [left, right] = [one ?? {}, other ?? {}] as { readonly [key: string]: T }[];
-    return Object.keys({ ...left, ...right }).filter((key) => getOwn(left!, key) !== getOwn(right!, key));
+    keys.push(...Object.keys({ ...left, ...right }).filter((key) => getOwn(left!, key) !== getOwn(right!, key)));
   };
-  return below(a.root, b.root, 0);
+  collect(a.root, b.root, 0);
+  return keys;
 }

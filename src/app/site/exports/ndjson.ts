@@ -1,4 +1,5 @@
 /** Exports a run as newline-delimited JSON, with one object per event that includes all of its effects. */
+import { tablesAsObjects } from '#base/key-table.ts';
 import type { Plain } from '#model/protocol.ts';
 import { explainRefusal } from '#model/strings/strings.ts';
 import type { Moment, Packet, World } from '#model/world.ts';
@@ -75,7 +76,7 @@ function effectObjects({ moment, was, sent }: Event): readonly object[] {
       case 'write': {
         const changed = difference(disk, effect.durable);
         disk = effect.durable;
-        return [{ type: effect.type, changed }];
+        return [{ type: effect.type, changed: JSON.parse(JSON.stringify(changed, tablesAsObjects)) as Plain }];
       }
       case 'fact':
         return [{ type: 'fact', fact: effect.fact }];

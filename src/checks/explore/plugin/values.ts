@@ -3,6 +3,7 @@
  * a change costs only what it touches, and `log === disk.log` holds whenever their contents are equal.
  */
 import { canonical } from '#base/fingerprint.ts';
+import { isLargeTable, toObject } from '#base/key-table.ts';
 import { Lists } from '#checks/explore/lists.ts';
 import { withCapacity, hashText, mix, type Pool } from '#checks/explore/pool.ts';
 import type { NodeId, Plain } from '#model/protocol.ts';
@@ -66,6 +67,7 @@ export class Values {
   id(value: object): number {
     const known = this.known.get(value);
     if (known !== undefined) return known;
+    if (isLargeTable(value)) return this.table(toObject(value));
     return Array.isArray(value) ? this.list(value) : this.table(value as Table);
   }
 

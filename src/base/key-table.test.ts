@@ -1,0 +1,86 @@
+import fc from 'fast-check';
+import { afterEach, describe, expect, test } from 'vitest';
+import { canonical } from './fingerprint.ts';
+import {
+  DEFAULT_MAX_SMALL_KEYS,
+  differingKeys,
+  EMPTY_TABLE,
+  isLargeTable,
+  keyCount,
+  pickKeys,
+  setMaxSmallKeys,
+  tableOf,
+  tablesAsObjects,
+  toObject,
+  valueAt,
+  withoutValue,
+  withValue,
+  type KeyTable,
+} from './key-table.ts';
+import { getOwn } from './own.ts';
+import type { Table } from './table.ts';
+
+const KEYS = ['x', 'y', 'z', '10', '2', '0', '', '__proto__', 'constructor', 'length'];
+const updates = fc.array(fc.tuple(fc.constantFrom(...KEYS), fc.option(fc.nat(2))), { maxLength: 20, size: 'max' });
+
+test('tests use the large form from the first write on', () => {
+  expect(isLargeTable(withValue(EMPTY_TABLE, 'x', 1))).toBe(true);
+});
+
+describe('KeyTable', () => {
+  afterEach(() => setMaxSmallKeys(0));
+
+  test.each([0, 3, DEFAULT_MAX_SMALL_KEYS])('behaves like an object with a threshold of %i', (threshold) => {
+    setMaxSmallKeys(threshold);
+    fc.assert(
+      fc.property(updates, (steps) => {
+        let table: KeyTable<number> = EMPTY_TABLE;
+        let object: Table<number> = {};
+        for (const [key, value] of steps) {
+          const before = table;
+          const { [key]: _, ...rest } = object;
+          const isChanged = (getOwn(object, key) ?? null) !== value;
+          object = value === null ? rest : { ...object, [key]: value };
+          table = value === null ? withoutValue(table, key) : withValue(table, key, value);
+          expect(differingKeys(before, table)).toEqual(isChanged ? [key] : []);
+        }
+        expect(JSON.stringify({ table }, tablesAsObjects)).toBe(JSON.stringify({ table: object }));
+        expect(canonical(table)).toBe(canonical(object));
+        expect(keyCount(table)).toBe(Object.keys(object).length);
+        expect(differingKeys(table, tableOf(object))).toEqual([]);
+        const copy = JSON.parse(JSON.stringify(table)) as KeyTable<number>;
+        expect(KEYS.map((key) => valueAt(copy, key))).toEqual(KEYS.map((key) => getOwn(object, key)));
+        const some = KEYS.slice(1, 8);
+        expect(Object.entries(pickKeys(table, some))).toEqual(
+          Object.entries(object).filter(([key]) => some.includes(key)),
+        );
+      }),
+      { numRuns: 40 },
+    );
+  });
+
+  test('an object with many keys becomes large at its first update', () => {
+    setMaxSmallKeys(2);
+    const table = tableOf({ c: 1, a: 2, b: 3 });
+    const updated = [withValue(table, 'a', 4), withoutValue(table, 'a')];
+    expect(updated.map(isLargeTable)).toEqual([true, true]);
+    expect(JSON.stringify(updated.map(toObject))).toBe('[{"c":1,"a":4,"b":3},{"c":1,"b":3}]');
+  });
+
+  test('the compiler refuses to treat a table as an object', () => {
+    const misuses = (table: KeyTable<number>): readonly unknown[] => [
+      // @ts-expect-error A table is not an object.
+      Object.keys(table),
+      // @ts-expect-error A table is not an object.
+      Object.values(table),
+      // @ts-expect-error A table is not an object.
+      { ...table },
+      // @ts-expect-error A table is not an object.
+      table!['x'],
+      // @ts-expect-error A table is not an object.
+      getOwn(table!, 'x'),
+    ];
+    // This is the nonsense that it prevents.
+    expect(misuses(withValue(EMPTY_TABLE, 'x', 1))[0]).toEqual(['0', '1', '2']);
+  });
+});

@@ -1,0 +1,141 @@
+/**
+ * An immutable table for the keys that users write, in which an update costs about the same however many keys there are.
+ * It is an ordinary object while it is small, and becomes a persistent map when it grows. Both forms are plain data, so
+ * a table can be part of a node's state. Use `toObject` for whatever users see, including messages.
+ */
+import { getOwn, setOwn } from './own.ts';
+import { changedKeys, EMPTY_MAP, entriesOf, lookUp, withEntry, withoutEntry } from './persistent-map.ts';
+import type { PersistentMap } from './persistent-map.ts';
+import type { Table } from './table.ts';
+
+declare const VALUES: unique symbol;
+
+interface Holding<T> {
+  readonly [VALUES]: T;
+}
+
+/**
+ * The type is opaque, because code that treats a table as an object works only while it is small. `symbol` makes the
+ * compiler refuse to spread or index it, and `null` to pass it to `Object.keys`. Null and undefined count as empty.
+ */
+export type KeyTable<T> = (symbol & Holding<T>) | null;
+
+/** Entries are numbered in the order in which their keys were added, and `added` is the next number. */
+type Large<T> = readonly [mark: typeof LARGE, added: number, map: PersistentMap<Entry<T>>];
+type Entry<T> = readonly [order: number, value: T];
+type Form<T> = Table<T> | Large<T>;
+
+const LARGE = '\0table';
+const NO_KEYS: Table<never> = {};
+
+export const EMPTY_TABLE = tableOf(NO_KEYS);
+export const DEFAULT_MAX_SMALL_KEYS = 64;
+
+let maxSmallKeys = DEFAULT_MAX_SMALL_KEYS;
+
+/** Tests lower the threshold, so that short runs use the large form. No result may depend on it. */
+export function setMaxSmallKeys(count: number): void {
+  maxSmallKeys = count;
+}
+
+function formOf<T>(table: KeyTable<T> | undefined): Form<T> {
+  return (table ?? NO_KEYS) as Form<T>;
+}
+
+function asTable<T>(form: Form<T>): KeyTable<T> {
+  return form as unknown as KeyTable<T>;
+}
+
+function isLarge<T>(form: Form<T>): form is Large<T> {
+  return Array.isArray(form);
+}
+
+/** Costs nothing, because an object of any size is a valid table. */
+export function tableOf<T>(object: Table<T>): KeyTable<T> {
+  return asTable(object);
+}
+
+export function valueAt<T>(table: KeyTable<T> | undefined, key: string): T | undefined {
+  const form = formOf(table);
+  return isLarge(form) ? lookUp(form[2], key)?.[1] : getOwn(form, key);
+}
+
+export function keyCount(table: KeyTable<unknown> | undefined): number {
+  const form = formOf(table);
+  return isLarge(form) ? form[2].size : Object.keys(form).length;
+}
+
+/** As in an object, an existing key keeps its position, and a new one goes at the end. */
+export function withValue<T>(table: KeyTable<T>, key: string, value: T): KeyTable<T> {
+  const form = formForUpdate(table);
+  return asTable(isLarge(form) ? put(form, key, value) : { ...form, [key]: value });
+}
+
+/** The form in which to update a table. */
+function formForUpdate<T>(table: KeyTable<T>): Form<T> {
+  const form = formOf(table);
+  if (isLarge(form)) return form;
+  const keys = Object.keys(form);
+  if (keys.length < maxSmallKeys) return form;
+  return keys.reduce<Large<T>>((large, key) => put(large, key, form[key]!), [LARGE, 0, EMPTY_MAP]);
+}
+
+function put<T>([, added, map]: Large<T>, key: string, value: T): Large<T> {
+  const order = lookUp(map, key)?.[0] ?? added;
+  return [LARGE, Math.max(added, order + 1), withEntry<Entry<T>>(map, key, [order, value])];
+}
+
+/** Returns the same table if it has no such key. */
+export function withoutValue<T>(table: KeyTable<T>, key: string): KeyTable<T> {
+  if (valueAt(table, key) === undefined) return table;
+  const form = formForUpdate(table);
+  if (isLarge(form)) return asTable<T>([LARGE, form[1], withoutEntry(form[2], key)]);
+  const { [key]: _, ...rest } = form;
+  return asTable(rest);
+}
+
+/** Visits every key of a large table, so code that runs at every event should not call it. */
+export function toObject<T>(table: KeyTable<T> | undefined): Table<T> {
+  const form = formOf(table);
+  return isLarge(form) ? objectOf(entriesOf(form[2])) : form;
+}
+
+/** The part of a table that has these keys, in the table's order. */
+export function pickKeys<T>(table: KeyTable<T>, keys: Iterable<string>): Table<T> {
+  const form = formOf(table);
+  const wanted = new Set(keys);
+  if (!isLarge(form)) return Object.fromEntries(Object.entries(form).filter(([key]) => wanted.has(key)));
+  const entries = [...wanted].map((key) => [key, lookUp(form[2], key)] as const);
+  return objectOf(entries.filter((entry): entry is [string, Entry<T>] => entry[1] !== undefined));
+}
+
+function objectOf<T>(entries: (readonly [key: string, entry: Entry<T>])[]): Table<T> {
+  const object: { [key: string]: T } = {};
+  for (const [key, [, value]] of entries.sort((a, b) => a[1][0] - b[1][0])) setOwn(object, key, value);
+  return object;
+}
+
+/**
+ * The keys whose values are not identical, in no particular order. If one table was made from the other, the cost
+ * depends only on the updates between them.
+ */
+export function differingKeys<T>(a: KeyTable<T> | undefined, b: KeyTable<T> | undefined): readonly string[] {
+  const [one, other] = [formOf(a), formOf(b)];
+  if (one === other) return [];
+  if (isLarge(one) && isLarge(other))
+    return changedKeys(one[2], other[2]).filter((key) => valueAt(a, key) !== valueAt(b, key));
+  const [left, right] = [toObject(a), toObject(b)];
+  const keys = Object.keys(left).filter((key) => left[key] !== getOwn(right, key));
+  for (const key in right) if (!Object.hasOwn(left, key)) keys.push(key);
+  return keys;
+}
+
+/** For code that walks any data. Every other array and object is what it seems. */
+export function isLargeTable(value: unknown): value is NonNullable<KeyTable<unknown>> {
+  return Array.isArray(value) && value[0] === LARGE;
+}
+
+/** A `JSON.stringify` replacer, which writes each table as an object. */
+export function tablesAsObjects(_key: string, value: unknown): unknown {
+  return isLargeTable(value) ? toObject(value) : value;
+}
