@@ -105,7 +105,11 @@ const HISTORIES = [
     `${number(DEFAULT_CONFIGURATIONS)} configurations`,
     'the verdict is unknown',
   ],
-  ['time for that search in `check`, unless `--budget` is given', `${TIME_LIMIT_SECONDS} s`, 'the verdict is unknown'],
+  [
+    'time for `check` after it has read a history, unless `--budget` is given',
+    `${TIME_LIMIT_SECONDS} s`,
+    'the verdict is unknown, unless a violation has been found',
+  ],
   ['memory for the search of one key', `about ${MOST_SEARCH_BYTES / 1_000_000} MB`, 'the verdict is unknown'],
 ];
 

@@ -105,7 +105,9 @@ function* checkingNilReads(
   { choice, checkResult, coverage }: Pick<Attempt, 'choice' | 'checkResult' | 'coverage'>,
 ): Generator<number, HistoryVerdict> {
   if (checkResult.verdict !== true || !skipsNilReads(coverage)) return true;
-  const stricter = yield* attempting(read, { ...question, model: choice.model!.checkedAs }, options);
+  if (options.isOutOfTime?.() === true) return 'unknown';
+  const model = choice.model!.checkedAs;
+  const stricter = yield* attempting(read, { ...question, model }, { ...options, verdictOnly: true });
   return stricter.checkResult.verdict;
 }
 
@@ -156,8 +158,11 @@ function* attempting(read: History, question: Question, options: CheckOptions): 
 function trialOf(read: History, question: Question, options: CheckOptions, steps: number): Trial {
   const { configurations = DEFAULT_CONFIGURATIONS } = options;
   const share = TRIAL_STEPS.least + TRIAL_STEPS.perEvent * read.events.length + 2 * steps;
-  const limits = { ...options, allKeys: false, configurations: Math.min(configurations, share) };
+  // A Porcupine page is also compared with the first wrong operation.
+  const verdictOnly = read.pageResult === undefined;
+  const limits = { ...options, allKeys: false, verdictOnly, configurations: Math.min(configurations, share) };
   return function* (change) {
+    if (options.isOutOfTime?.() === true) return { verdict: 'unknown', isSettled: false };
     try {
       const work = attempting(read, { ...question, ...change }, limits);
       for (let next = work.next(); ; next = work.next()) {

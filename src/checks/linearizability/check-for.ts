@@ -33,6 +33,10 @@ export function* checkingFor(
   let lacksFinalRead = consistency === 'convergent' && operations.length === 0;
   for (const places of partitions(model, operations)) {
     yield 0;
+    if (options.isOutOfTime?.() === true) {
+      isDecided = false;
+      break;
+    }
     const part = places.map((place) => operations[place]!);
     const found = model.invariants![consistency]!(part, model.initial);
     if (found !== null && found !== 'unknown') violations.push({ ...found, place: places[found.place]! });

@@ -6,11 +6,11 @@
  * The parts of a history are searched in turns, because a violation in one is often found quickly while another takes
  * very long. After a set number of configurations the result is 'unknown', never a guess.
  */
-import { runToEnd } from '#base/run-to-end.ts';
+import { runToEnd, until } from '#base/run-to-end.ts';
 import type { HistoryEvent } from '#checks/histories/event.ts';
 import { directChecker, SMALL_HISTORY, type DirectVerdict } from './direct.ts';
 import { firstBad } from './first-bad.ts';
-import type { BadOperation, HistoryCheckResult, CheckedOperation, KeyVerdicts } from './result.ts';
+import type { BadOperation, HistoryCheckResult, CheckedOperation, HistoryVerdict, KeyVerdicts } from './result.ts';
 import type { Model } from './model.ts';
 import { operationsFor, UPDATES, type Operation } from './pairing.ts';
 import { Part, type Budget } from './part.ts';
@@ -20,10 +20,12 @@ import { earliest } from './timeline.ts';
 export interface CheckOptions {
   /** The number of configurations after which the result is 'unknown'. */
   readonly configurations?: number;
-  /** Asked between slices. Once it returns true, the check ends as if the configurations were used up. */
+  /** Asked between slices. Once it returns true, the check ends with what it has found so far. */
   readonly isOutOfTime?: () => boolean;
   /** After one key has failed, also decide the others, as far as that is cheap. */
   readonly allKeys?: boolean;
+  /** Does not look for the first wrong operation, which takes several more searches. */
+  readonly verdictOnly?: boolean;
 }
 
 /** This takes about ten seconds and a gigabyte. */
@@ -38,17 +40,23 @@ export function check(events: readonly HistoryEvent[], model: Model, options: Ch
 export function* checking(
   events: readonly HistoryEvent[],
   model: Model,
-  { configurations = DEFAULT_CONFIGURATIONS, isOutOfTime, allKeys = false }: CheckOptions = {},
+  options: CheckOptions = {},
 ): Generator<number, HistoryCheckResult> {
   const operations = operationsFor(model, events);
   yield 0;
-  const budget: Budget = { steps: 0, limit: configurations };
-  const work = checkInSteps(model, operations, budget, allKeys);
-  for (let next = work.next(); ; next = work.next()) {
-    if (next.done === true) return next.value;
-    if (isOutOfTime?.() === true) budget.limit = 0;
+  const budget: Budget = { steps: 0, limit: options.configurations ?? DEFAULT_CONFIGURATIONS };
+  const found: Found = { verdict: 'unknown', order: null, firstBad: null };
+  for (const _ of until(options.isOutOfTime, checkInSteps(model, operations, budget, options, found)))
     yield budget.steps;
-  }
+  return { operations: operations.map(checkedOperation), ...found, steps: budget.steps };
+}
+
+/** What the check knows so far. It is valid whenever the check pauses. */
+interface Found {
+  verdict: HistoryVerdict;
+  order: readonly number[] | null;
+  firstBad: BadOperation | null;
+  keys?: KeyVerdicts;
 }
 
 type Refuted = Exclude<DirectVerdict, { order: unknown }>;
@@ -60,9 +68,9 @@ function* checkInSteps(
   model: Model,
   operations: readonly Operation[],
   budget: Budget,
-  allKeys: boolean,
-): Generator<void, HistoryCheckResult> {
-  const checked = { operations: operations.map(checkedOperation), order: null, firstBad: null };
+  { allKeys = false, verdictOnly = false }: CheckOptions,
+  found: Found,
+): Generator<void, void> {
   const all = partitions(model, operations);
   const decide = directChecker(model, operations);
   const orders: (readonly number[])[] = [];
@@ -70,27 +78,39 @@ function* checkInSteps(
   const parts: Part[] = [];
   for (const places of all) {
     yield;
-    if (budget.limit === 0 && refuted.size === 0) return { ...checked, verdict: 'unknown', steps: budget.steps };
+    if (budget.limit === 0 && refuted.size === 0) return;
     const direct = decide(places);
     if (direct === null) parts.push(yield* Part.opening(model, operations, places));
     else if ('order' in direct) orders.push(direct.order);
-    else refuted.set(places, direct);
+    else {
+      refuted.set(places, direct);
+      found.verdict = false;
+      found.firstBad ??= { ...badOperation(operations, direct), mayNotBeFirst: true };
+      if (verdictOnly) return;
+    }
   }
   const proof = earliest(operations, [...refuted.values()]);
   const isWrong = proof !== null || (yield* searchInTurns(parts, budget, true));
   if (!isWrong) {
-    if (parts.some(({ verdict }) => verdict === null)) return { ...checked, verdict: 'unknown', steps: budget.steps };
-    const order = merged(operations, [...orders, ...parts.map((part) => part.order())]);
-    return { ...checked, verdict: true, order, steps: budget.steps };
+    if (parts.some(({ verdict }) => verdict === null)) return;
+    found.verdict = true;
+    found.order = merged(operations, [...orders, ...parts.map((part) => part.order())]);
+    return;
   }
-  const bad =
+  found.verdict = false;
+  if (verdictOnly) return;
+  found.firstBad =
     proof === null
       ? yield* searchFirstBad(parts, operations, budget)
       : yield* refine(proof, [...refuted.keys()], { model, operations, parts, budget });
-  const hasKeys = allKeys && model.touches === undefined && all.length > 1;
-  if (hasKeys) yield* followUp(budget, () => searchInTurns(parts, budget, false));
-  const keys = hasKeys ? { keys: keyVerdicts(operations, all.length, [...refuted.keys()], parts) } : {};
-  return { ...checked, verdict: false, firstBad: bad, ...keys, steps: budget.steps };
+  if (!allKeys || model.touches !== undefined || all.length === 1) return;
+  yield* followUp(budget, () => searchInTurns(parts, budget, false));
+  found.keys = keyVerdicts(operations, all.length, [...refuted.keys()], parts);
+}
+
+function badOperation(operations: readonly Operation[], { place, ...proof }: Refuted): BadOperation {
+  const end = operations[place]!.return!;
+  return { ...proof, operation: operations.findLastIndex((one) => one.return === end) };
 }
 
 /** Advances the undecided parts in turn until the budget ends. Returns whether one of them is wrong. */
@@ -128,12 +148,11 @@ interface Searches {
 
 /** A direct check finds a violation. In a small history, the search can add whether it is the first, and the states before it. */
 function* refine(
-  { place, ...proof }: Refuted,
+  proof: Refuted,
   refuted: readonly (readonly number[])[],
   { model, operations, parts, budget }: Searches,
 ): Generator<void, BadOperation> {
-  const end = operations[place]!.return!;
-  const known = { ...proof, operation: operations.findLastIndex((one) => one.return === end) };
+  const known = badOperation(operations, proof);
   if (operations.length > SMALL_HISTORY) return known;
   const all = [...parts];
   for (const places of refuted) all.push(yield* Part.opening(model, operations, places));

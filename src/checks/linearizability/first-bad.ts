@@ -39,8 +39,11 @@ export function* firstBad(parts: readonly Part[], budget: Budget): Work<FirstBad
  * where it got stuck is a lower bound. It is nearly always the answer.
  */
 function* firstBadOf(part: Part, below: number, budget: Budget): Work<number> {
-  const returns = part.returns().filter((end) => end >= part.stuckAt() && end < below);
-  let [low, high] = [0, returns.length];
+  const stuckAt = part.stuckAt();
+  const all = part.returns();
+  const returns = all.filter((end) => end >= stuckAt && end < below);
+  // Up to its last return, the part is already known to be wrong.
+  let [low, high] = [0, returns.length - Number(all.at(-1)! < below)];
   for (let middle = 0; low < high; middle = (low + high) >> 1) {
     const verdict = yield* searchWithin(part.searchOf(part.upTo(returns[middle]!)), budget);
     if (verdict === null) return null;

@@ -7,7 +7,7 @@ import { Search } from './search.ts';
 /** The number of configurations tried, and the limit. */
 export interface Budget {
   steps: number;
-  /** Lowered to `steps` when time or memory runs out. */
+  /** Lowered to `steps` when memory runs out. */
   limit: number;
 }
 
@@ -65,7 +65,8 @@ export class Part {
 
   /** The position of the first return that the search has not got past, or Infinity if it has passed all. */
   stuckAt(): number {
-    return this.returns()[this.search.reached] ?? Infinity;
+    const place = this.search.returns[this.search.reached];
+    return place === undefined ? Infinity : this.operations[place]!.return!;
   }
 
   /** The positions of its operations' returns, in order. */

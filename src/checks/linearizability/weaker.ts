@@ -43,7 +43,12 @@ export function* checkingConsistency(
   if (limit > 0 && operations.length > SMALL_HISTORY) {
     // A linearizable history satisfies every weaker model.
     const decide = directChecker(model, operations);
-    if (parts.every((part) => 'order' in (decide(part) ?? {}))) return true;
+    let decided = 0;
+    for (; decided < parts.length && 'order' in (decide(parts[decided]!) ?? {}); decided++) {
+      if (options.isOutOfTime?.() === true) return 'unknown';
+      yield 0;
+    }
+    if (decided === parts.length) return true;
   }
   const remaining: SearchBudget = { left: limit };
   const work = checkInSteps(new ObjectOperations(model, operations, parts), parts, consistency, remaining);

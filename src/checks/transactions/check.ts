@@ -3,6 +3,7 @@
  * published definitions: Adya, Weak Consistency, 1999; Kingsbury and Alvaro, Elle: Inferring Isolation Anomalies from
  * Experimental Observations, VLDB 2020. Every reported anomaly is real, but others may leave no trace in the history.
  */
+import { until } from '#base/run-to-end.ts';
 import type { HistoryEvent } from '#checks/histories/event.ts';
 import type { HistoryVerdict } from '#checks/linearizability/result.ts';
 import type { Plain } from '#model/protocol.ts';
@@ -39,6 +40,7 @@ export interface TransactionCheckResult extends RuledOut {
 
 /**
  * Yields periodically. `initial` is the value of every register before its first write; lists always start empty.
+ * Once `isOutOfTime` returns true, the check ends with the anomalies that it has found so far.
  * Throws a TextError if the history contains anything but transactions of this workload.
  */
 export function* checkingTransactions(
@@ -46,6 +48,7 @@ export function* checkingTransactions(
   workload: Workload,
   consistency: ConsistencyModel,
   initial: Plain = null,
+  isOutOfTime?: () => boolean,
 ): Generator<void, TransactionCheckResult> {
   const { all: transactions, timed } = yield* readingTransactions(events, workload, idOf(initial));
   const order = timed ? orderIn(consistency) : 'data';
@@ -55,20 +58,24 @@ export function* checkingTransactions(
       : new RegisterVersions(transactions, order, idOf(initial));
   const dependencies = new Dependencies(transactions.length);
   const findings = new Findings();
-  yield* versions.analysing(dependencies, findings);
-  yield* addingOrders(dependencies, transactions, order);
-  const isLimited = yield* findingCycles(yield* dependencies.graph(), versions, order, findings);
-  if (
-    versions instanceof RegisterVersions &&
-    findings.names.length === 0 &&
-    weakerModels(consistency).has('serializable')
-  )
-    yield* findingNoOrder(transactions, idOf(initial), order === 'realtime', findings);
+  function* findingAnomalies(): Generator<void, 'unrelated' | 'limit' | null> {
+    yield* versions.analysing(dependencies, findings);
+    yield* addingOrders(dependencies, transactions, order);
+    const isLimited = yield* findingCycles(yield* dependencies.graph(), versions, order, findings);
+    if (
+      versions instanceof RegisterVersions &&
+      findings.names.length === 0 &&
+      weakerModels(consistency).has('serializable')
+    )
+      yield* findingNoOrder(transactions, idOf(initial), order === 'realtime', findings);
+    // An aborted or intermediate read relates two transactions, although it adds no dependency.
+    const isUnrelated = dependencies.isEmpty && findings.count('G1a') + findings.count('G1b') === 0;
+    return isUnrelated ? 'unrelated' : isLimited ? 'limit' : null;
+  }
+  const doubt = yield* until(isOutOfTime, findingAnomalies());
   const ruledOut = ruledOutBy(findings.names);
   const isViolated = [...ruledOut.not, ...ruledOut.alsoNot].includes(consistency);
-  // An aborted or intermediate read relates two transactions, although it adds no dependency.
-  const isUnrelated = dependencies.isEmpty && findings.count('G1a') + findings.count('G1b') === 0;
-  const unknown = isViolated ? null : isUnrelated ? 'unrelated' : isLimited ? 'limit' : null;
+  const unknown = isViolated ? null : doubt === undefined ? 'limit' : doubt;
   return {
     ...ruledOut,
     verdict: isViolated ? false : unknown === null ? true : 'unknown',

@@ -204,8 +204,8 @@ function whyUndecided(answer: HistoryAnswer, isOutOfTime: boolean): NonNullable<
   if (lacksEvidence(answer)) return transactions === null ? 'no-final-read' : 'unrelated';
   if (coverage.isEmpty) return 'nothing-to-judge';
   if (checkResult.needsReadsAndWrites) return 'other-operations';
-  if (transactions !== null) return 'cycles';
-  return isOutOfTime ? 'time' : 'budget';
+  if (isOutOfTime) return 'time';
+  return transactions === null ? 'budget' : 'cycles';
 }
 
 function historyCase(text: string, question: Options): Case {
