@@ -1,18 +1,22 @@
 import fc from 'fast-check';
 import { afterEach, describe, expect, test } from 'vitest';
 import { canonical } from './fingerprint.ts';
+import { KeyFilter } from './key-filter.ts';
 import {
   DEFAULT_MAX_SMALL_KEYS,
   differingKeys,
+  differingKeysInOrder,
   EMPTY_TABLE,
   isLargeTable,
   keyCount,
   pickKeys,
   setMaxSmallKeys,
+  someValue,
   tableOf,
   tablesAsObjects,
   toObject,
   valueAt,
+  valueMapper,
   withoutValue,
   withValue,
   type KeyTable,
@@ -32,6 +36,8 @@ describe('KeyTable', () => {
 
   test.each([0, 3, DEFAULT_MAX_SMALL_KEYS])('behaves like an object with a threshold of %i', (threshold) => {
     setMaxSmallKeys(threshold);
+    const negate = valueMapper((value: number) => -1 - value);
+    const filter = new KeyFilter();
     fc.assert(
       fc.property(updates, (steps) => {
         let table: KeyTable<number> = EMPTY_TABLE;
@@ -43,8 +49,14 @@ describe('KeyTable', () => {
           object = value === null ? rest : { ...object, [key]: value };
           table = value === null ? withoutValue(table, key) : withValue(table, key, value);
           expect(differingKeys(before, table)).toEqual(isChanged ? [key] : []);
+          const entries = Object.entries(object);
+          expect(Object.entries(toObject(negate(table)))).toEqual(entries.map(([name, one]) => [name, -1 - one]));
+          const ones = entries.filter(([, one]) => one === 1).map(([name]) => name);
+          expect(someValue(table, (one) => one === 1)).toBe(ones.length > 0);
+          expect(filter.filter([table], (name) => valueAt(table, name) === 1)).toEqual(new Set(ones));
         }
         expect(JSON.stringify({ table }, tablesAsObjects)).toBe(JSON.stringify({ table: object }));
+        expect(differingKeysInOrder(table, EMPTY_TABLE)).toEqual(Object.keys(object));
         expect(canonical(table)).toBe(canonical(object));
         expect(keyCount(table)).toBe(Object.keys(object).length);
         expect(differingKeys(table, tableOf(object))).toEqual([]);

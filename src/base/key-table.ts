@@ -3,8 +3,18 @@
  * It is an ordinary object while it is small, and becomes a persistent map when it grows. Both forms are plain data, so
  * a table can be part of a node's state. Use `toObject` for whatever users see, including messages.
  */
+import { cachedPerObject } from './maps.ts';
 import { getOwn, setOwn } from './own.ts';
-import { changedKeys, EMPTY_MAP, entriesOf, lookUp, withEntry, withoutEntry } from './persistent-map.ts';
+import {
+  changedKeys,
+  EMPTY_MAP,
+  entriesOf,
+  entryMapper,
+  lookUp,
+  someEntry,
+  withEntry,
+  withoutEntry,
+} from './persistent-map.ts';
 import type { PersistentMap } from './persistent-map.ts';
 import type { Table } from './table.ts';
 
@@ -128,6 +138,30 @@ export function differingKeys<T>(a: KeyTable<T> | undefined, b: KeyTable<T> | un
   const keys = Object.keys(left).filter((key) => left[key] !== getOwn(right, key));
   for (const key in right) if (!Object.hasOwn(left, key)) keys.push(key);
   return keys;
+}
+
+/** Like `differingKeys`, in the order of `a`. The keys that only `b` has follow in its order. */
+export function differingKeysInOrder<T>(a: KeyTable<T> | undefined, b: KeyTable<T> | undefined): readonly string[] {
+  const keys = differingKeys(a, b);
+  if (keys.length < 2) return keys;
+  return [...new Set([a, b].flatMap((table) => Object.keys(pickKeys(table ?? null, keys))))];
+}
+
+/** Stops at the first value that passes the test. */
+export function someValue<T>(table: KeyTable<T>, test: (value: T) => boolean): boolean {
+  const form = formOf(table);
+  return isLarge(form) ? someEntry(form[2], ([, value]) => test(value)) : Object.values(form).some(test);
+}
+
+/** Returns a function that converts a table's values. After an update, it converts only what has changed. */
+export function valueMapper<T, U>(convert: (value: T) => U): (table: KeyTable<T>) => KeyTable<U> {
+  const mapEntries = entryMapper(([order, value]: Entry<T>): Entry<U> => [order, convert(value)]);
+  const mapForm = cachedPerObject((form: Form<T>): Form<U> =>
+    isLarge(form)
+      ? [LARGE, form[1], mapEntries(form[2])]
+      : Object.fromEntries(Object.keys(form).map((key) => [key, convert(form[key]!)])),
+  );
+  return (table) => asTable(mapForm(formOf(table)));
 }
 
 /** For code that walks any data. Every other array and object is what it seems. */

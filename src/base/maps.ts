@@ -14,6 +14,16 @@ export function groupBy<K, T>(items: Iterable<T>, keyOf: (item: T) => K): Map<K,
   return groups;
 }
 
+/** Like `cachedPerObject`, with one result for each name under an object. */
+export function cachedPerName<K extends object, V>(compute: (key: K, name: string) => V): (key: K, name: string) => V {
+  const named = cachedPerObject<K, Map<string, V>>(() => new Map());
+  return (key, name) => {
+    const values = named(key);
+    if (!values.has(name)) values.set(name, compute(key, name));
+    return values.get(name)!;
+  };
+}
+
 /** Wraps a function so that it runs once per object. Later calls return the same result, even if the object changes. */
 export function cachedPerObject<K extends object, V>(compute: (key: K) => V): (key: K) => V {
   const known = new WeakMap<K, V>();

@@ -1,12 +1,14 @@
 /**
  * An immutable map for many keys, stored as plain data. An update copies one path of a hash trie and shares the rest.
  */
+import { cachedPerObject } from './maps.ts';
 import { getOwn, setOwn } from './own.ts';
 import { hashOfText } from './prng.ts';
 
 export type PersistentMap<T> = { readonly size: number; readonly root: Trie<T> };
 
-type Trie<T> = null | readonly Trie<T>[] | { readonly [key: string]: T };
+type Trie<T> = null | readonly Trie<T>[] | Leaf<T>;
+type Leaf<T> = { readonly [key: string]: T };
 
 const BITS = 4;
 const LEVELS = 3;
@@ -24,7 +26,7 @@ function valueIn<T>(root: Trie<T>, hash: number, key: string): T | undefined {
   let trie = root;
   for (let level = 0; level < LEVELS && trie !== null; level++)
     trie = (trie as readonly Trie<T>[])[childAt(hash, level)]!;
-  return trie === null ? undefined : getOwn(trie as { readonly [key: string]: T }, key);
+  return trie === null ? undefined : getOwn(trie as Leaf<T>, key);
 }
 
 export function withEntry<T>(map: PersistentMap<T>, key: string, value: T): PersistentMap<T> {
@@ -35,7 +37,7 @@ export function withEntry<T>(map: PersistentMap<T>, key: string, value: T): Pers
 
 function insert<T>(trie: Trie<T>, level: number, hash: number, key: string, value: T): Trie<T> {
   if (level === LEVELS) {
-    const leaf = { ...(trie as { readonly [key: string]: T } | null) };
+    const leaf = { ...(trie as Leaf<T> | null) };
     setOwn(leaf, key, value);
     return leaf;
   }
@@ -51,7 +53,7 @@ export function withoutEntry<T>(map: PersistentMap<T>, key: string): PersistentM
   const hash = hashOfText(key);
   const changed = (trie: Trie<T>, level: number): Trie<T> => {
     if (level === LEVELS) {
-      const rest = Object.entries(trie as { readonly [key: string]: T }).filter(([other]) => other !== key);
+      const rest = Object.entries(trie as Leaf<T>).filter(([other]) => other !== key);
       return rest.length === 0 ? null : Object.fromEntries(rest);
     }
     const children = trie as readonly Trie<T>[];
@@ -67,10 +69,26 @@ export function entriesOf<T>({ root }: PersistentMap<T>): [key: string, value: T
   const entries: [string, T][] = [];
   const collect = (trie: Trie<T>): void => {
     if (Array.isArray(trie)) trie.forEach(collect);
-    else if (trie !== null) entries.push(...Object.entries(trie as { readonly [key: string]: T }));
+    else if (trie !== null) entries.push(...Object.entries(trie as Leaf<T>));
   };
   collect(root);
   return entries;
+}
+
+export function someEntry<T>({ root }: PersistentMap<T>, test: (value: T) => boolean): boolean {
+  const search = (trie: Trie<T>): boolean =>
+    Array.isArray(trie) ? trie.some(search) : trie !== null && Object.values(trie as Leaf<T>).some(test);
+  return search(root);
+}
+
+/** Returns a function that converts a map's values. It reuses its results for the parts that maps share. */
+export function entryMapper<T, U>(convert: (value: T) => U): (map: PersistentMap<T>) => PersistentMap<U> {
+  const mapped: (trie: NonNullable<Trie<T>>) => Trie<U> = cachedPerObject((trie) =>
+    Array.isArray(trie)
+      ? trie.map((child: Trie<T>) => child && mapped(child))
+      : Object.fromEntries(Object.entries(trie as Leaf<T>).map(([key, value]) => [key, convert(value)])),
+  );
+  return ({ size, root }) => ({ size, root: root && mapped(root) });
 }
 
 /** The keys whose values are not identical in the two maps. It skips the parts that they share. */
@@ -82,7 +100,7 @@ export function changedKeys<T>(a: PersistentMap<T>, b: PersistentMap<T>): readon
       const [left, right] = [one ?? NO_CHILDREN, other ?? NO_CHILDREN] as (readonly Trie<T>[])[];
       return left!.forEach((child, at) => collect(child, right![at]!, level + 1));
     }
-    const [left, right] = [one ?? {}, other ?? {}] as { readonly [key: string]: T }[];
+    const [left, right] = [one ?? {}, other ?? {}] as Leaf<T>[];
     keys.push(...Object.keys({ ...left, ...right }).filter((key) => getOwn(left!, key) !== getOwn(right!, key)));
   };
   collect(a.root, b.root, 0);
