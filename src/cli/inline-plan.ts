@@ -1,5 +1,5 @@
 /** A plan that is typed in place of a file's name, as in `--plan "1s crash leader; 3s restart crashed"`. */
-import { splitInlinePlan } from '#model/plan-lines.ts';
+import { splitInlinePlan } from '#model/split-plan.ts';
 import { isVerb } from '#model/text.ts';
 
 /** The placeholder of every flag that takes a plan. */

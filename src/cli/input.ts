@@ -9,7 +9,7 @@ import { splitLines } from '#base/lines.ts';
 import { ownSource } from '#hosts/own/source.ts';
 import { badInputOf } from '#library/input.ts';
 import { describeStart, openTable } from '#library/table-start.ts';
-import { splitInlinePlan } from '#model/plan-lines.ts';
+import { splitInlinePlan } from '#model/split-plan.ts';
 import type { PluginSource, ProtocolPlugin } from '#model/plugin.ts';
 import { attachedSource } from '#protocols/index.ts';
 import { withoutFences } from '#app/share/fence.ts';

@@ -10,7 +10,7 @@ import { fuzzerInPlace } from '#hosts/fuzz/in-place.ts';
 import { FuzzPool, shrinkInWorker, type FuzzProgress, type FuzzRange } from '#hosts/fuzz/pool.ts';
 import type { WorkerLike } from '#hosts/nodes/worker-link.ts';
 import { scriptScheduler, clockScheduler } from '#kernel/schedule.ts';
-import { splitPlan } from '#model/plan-lines.ts';
+import { splitPlan } from '#model/split-plan.ts';
 import { inProductUnits } from '#model/typed-settings.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { exemptionOf } from '#model/property.ts';

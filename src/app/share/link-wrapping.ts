@@ -23,12 +23,12 @@ interface Piece {
 /** Joins the pieces of the link that begins at `start`. The result may still end with punctuation. */
 export function joinLink(text: string, start: number, around: Surroundings): { link: string; end: number } {
   const pieces = splitPieces(text, start);
-  // Everything up to the name of the last parameter is certainly part of the link.
+  // Everything up to the name of the last parameter is certainly part of the link. A line break may have split an `&amp;`.
   const names = [
     ...pieces
       .map((piece) => piece.text)
       .join('')
-      .matchAll(/[#?&](\w+)=/g),
+      .matchAll(/[#?&](?:amp;)*(\w+)=/g),
   ];
   const last = names.findLast(([, name]) => LINK_PARTS.has(name!));
   const certain = last === undefined ? 2 : last.index + last[0].length + 1;
@@ -69,7 +69,7 @@ function splitPieces(text: string, start: number): readonly Piece[] {
 
 /** The name and value of the last parameter. Both are empty if there is none. */
 export function lastPartOf(link: string): readonly [name: string, value: string] {
-  const [, name = '', value = ''] = /(?:^|[#?])(\w+)=(.*)/.exec(link.slice(link.lastIndexOf('&') + 1)) ?? [];
+  const [, name = '', value = ''] = /(?:^(?:amp;)*|[#?])(\w+)=(.*)/.exec(link.slice(link.lastIndexOf('&') + 1)) ?? [];
   return [name, value];
 }
 

@@ -1,5 +1,5 @@
 /** Turns the options of a run into a job for both sides, and refuses what a real cluster cannot do. */
-import { splitInlinePlan } from '#model/plan-lines.ts';
+import { splitInlinePlan } from '#model/split-plan.ts';
 import { envOf } from '#kernel/initial-world.ts';
 import { leaderOf } from '#kernel/plan.ts';
 import { play } from '#kernel/replay.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { splitPlan } from './plan-lines.ts';
+import { splitPlan } from './split-plan.ts';
 
 test('a semicolon before a time ends a line', () => {
   expect(splitPlan('0s fire n1 election; 1.5s crash n1\n2s heal')).toEqual([

@@ -1,0 +1,69 @@
+/** Stores a handout as the file of its first run, plus `title`, `remarks` and `next`, which has the files of the other runs. */
+import * as v from 'valibot';
+import type { PluginSource } from '#model/plugin.ts';
+import { parseChecked } from './checked.ts';
+import { runsIn } from './fence.ts';
+import { readFile, writeFile } from './file.ts';
+import {
+  findExcess,
+  handoutProblem,
+  openHandout,
+  type HandoutProblem,
+  type ListedHandout,
+  type SavedHandout,
+} from './handout.ts';
+import { splitRemarks } from './plan-remarks.ts';
+import { parseRemark, plainTitle, printRemark } from './remark-lines.ts';
+import { explain } from './strings/strings.ts';
+
+const Lines = v.optional(v.array(v.string()));
+const RunForm = v.looseObject({ remarks: Lines, plan: Lines });
+const HandoutForm = v.looseObject({
+  ...RunForm.entries,
+  title: v.optional(v.string()),
+  next: v.optional(v.array(RunForm)),
+});
+
+export function writeHandoutFile({ title, runs }: SavedHandout): string {
+  const [first, ...next] = runs.map(({ plugin, shared, remarks }) => {
+    // A run that still has a description got it from the lab, not from the author.
+    const { consensusLab, about: _, ...run } = JSON.parse(writeFile(plugin, { ...shared, position: 0 }));
+    return { consensusLab, remarks: remarks.map(printRemark), ...run };
+  });
+  const form = { consensusLab: first.consensusLab, title, ...first, ...(next.length > 0 && { next }) };
+  return `${JSON.stringify(form, null, 2)}\n`;
+}
+
+/** Returns null if the file has no title, remarks or further runs. Its `about` alone does not make it a handout. */
+export function handoutInFile(text: string): ListedHandout | HandoutProblem | null {
+  const read = parseChecked(HandoutForm, runsIn(text)[0] ?? text, (form) => ({ form }));
+  if ('kind' in read) return handoutProblem((_, language) => explain(read, language));
+  const { title, next = [], ...first } = read.form;
+  // A further run has the format of its file, unless it names its own.
+  const forms = [first, ...next.map((form) => ({ consensusLab: first['consensusLab'], ...form }))];
+  const runs = forms.map((form) => ({
+    open: (plugins: readonly PluginSource[]) => readFile(plugins, JSON.stringify(form)),
+    remarks: [...(form.remarks ?? []).map(parseRemark), ...splitRemarks(form.plan ?? []).remarks],
+  }));
+  if (title === undefined && runs.length === 1 && runs[0]!.remarks.length === 0) return null;
+  return findExcess(title ?? '', runs) ?? findMisplacedField(forms) ?? { title: plainTitle(title ?? ''), runs, own: 0 };
+}
+
+function findMisplacedField(forms: readonly object[]): HandoutProblem | null {
+  for (const [index, form] of forms.entries()) {
+    const nested = ['title', 'next'].find((field) => field in form);
+    if (nested !== undefined) return handoutProblem((strings) => strings.onlyInFirst(index + 1, nested));
+    const other = ['comparison', 'measure'].find((field) => field in form);
+    if (other !== undefined) return handoutProblem((strings) => strings.takesNone(other));
+  }
+  return null;
+}
+
+/** Opens every run of the file. Returns null if it is not a handout. */
+export async function readHandoutFile(
+  plugins: readonly PluginSource[],
+  text: string,
+): Promise<SavedHandout | HandoutProblem | null> {
+  const listed = handoutInFile(text);
+  return listed === null || 'problem' in listed ? listed : openHandout(plugins, listed);
+}
