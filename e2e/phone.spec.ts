@@ -57,8 +57,11 @@ test('the sentence of a failure that is not guaranteed is shown in full under Wh
   await lab.closeDrawers();
   await page.waitForFunction(() => window.lab.store.getState().time > 5_000);
   await page.evaluate(() => window.lab.pause());
+  // The run may have played on to its conclusion, so go back to a fixed round after the failure.
+  await page.evaluate(() => window.lab.seek(40));
+  await lab.rests(40);
   await lab.narration.getByRole('button', { name: 'Why?' }).click();
-  const text = lab.narration.getByText('after a failover');
+  const text = lab.narration.getByText('Redis does not guarantee a single holder after a failover.');
   await text.evaluate((element) => element.scrollIntoView({ block: 'center' }));
   await expect(text).toBeInViewport({ ratio: 1 });
   expect(await lab.narration.evaluate((element) => element.scrollWidth - element.clientWidth)).toBe(0);
