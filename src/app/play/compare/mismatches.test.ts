@@ -51,6 +51,8 @@ test.each<[string, string, readonly Step[], RegExp]>([
   ['zab', 'multi-paxos', [ALL_ROUNDS, 'crash n1,n2'], NONE],
   ['primary-backup', 'raft', [ALL_ROUNDS, 'crash n1'], NONE],
   ['raft', 'ring', [], NONE],
+  ['raft', 'two-phase', [], /^In B, a transaction had only one participant, n2\. /],
+  ['two-phase', 'three-phase', [], NONE],
   ['raft', 'ring', [ALL_ROUNDS, 'request c1 put x 2'], /^In B, a write replaces only .* c1 did not read x first\.$/],
   ['raft', 'ring', [ALL_ROUNDS, 'request c1 get x', 'request c1 put x 2'], NONE],
   ['raft', 'multi-paxos', [ALL_ROUNDS, 'loss 5%'], /^Random loss does not hit the same messages in both runs\.$/],

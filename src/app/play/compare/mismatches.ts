@@ -25,7 +25,7 @@ import { comparisonStrings } from './strings/en.ts';
 import type { Position } from './summary.ts';
 
 export interface Mismatch {
-  readonly kind: 'members' | 'disks' | 'plan' | 'actions' | 'messages' | 'leader' | 'unread' | 'loss';
+  readonly kind: 'members' | 'disks' | 'plan' | 'actions' | 'messages' | 'leader' | 'unread' | 'loss' | 'participant';
   readonly text: string;
 }
 
@@ -67,6 +67,8 @@ export function findMismatches(ends: Pair<Position>, language: Language): readon
     if (loss !== undefined) found.push({ kind: 'leader', text: strings.leader(letter, ...loss) });
     const unread = findUnreadOverwrite(own);
     if (unread !== undefined) found.push({ kind: 'unread', text: strings.unread(letter, ...unread) });
+    const lone = findLoneParticipant(own);
+    if (lone !== undefined) found.push({ kind: 'participant', text: strings.participant(letter, lone) });
   }
   return found;
 }
@@ -173,6 +175,16 @@ function findUnreadOverwrite({ branch, cursor }: Position): readonly [client: No
       .filter((one) => one.returned!.seq <= invoked.seq && plugin.spec?.touches?.(one.command).includes(key))
       .findLast((one) => one.client === client || !plugin.spec?.reads?.(one.command));
     if (previous !== undefined && !plugin.spec?.reads?.(previous.command)) return [client, key];
+  }
+  return undefined;
+}
+
+/** The other protocols replicate every write, whereas a transaction involves only the servers that own its keys. */
+function findLoneParticipant({ branch, cursor }: Position): NodeId | undefined {
+  for (const { effects } of branch.moments.slice(0, cursor + 1)) {
+    const begun = effects.find((effect) => effect.type === 'note' && effect.note === 'begins');
+    const { participants } = begun?.type === 'note' ? begun.with : {};
+    if (Array.isArray(participants) && participants.length === 1) return participants[0] as NodeId;
   }
   return undefined;
 }

@@ -110,6 +110,8 @@ export const table = translate<typeof comparisonStrings>('comparison', {
     leader: (run, at, leader) => `${millis(at)} 时的故障只在 ${run} 中影响了 Leader（${leader}）。`,
     loss: '随机丢包在两边丢失的消息不同。',
     unread: (run, client, key) => zh`在 ${run} 中，写入只会替换客户端读过的版本，而 ${client} 没有先读取 ${key}。`,
+    participant: (run, node) =>
+      zh`在 ${run} 中，有一个事务只有一个参与者 ${node}。它不需要其他参与者，数据也没有副本。`,
   },
   problems: {
     onlyIn: (choice, run) => zh`“${choice}”只在 ${run} 中执行了。`,
