@@ -36,6 +36,11 @@ export function addressOfScenario({ protocol, scenario, guided }: ScenarioAddres
   return `#/${protocol}/${scenario}${guided ? '' : '?view=lab'}`;
 }
 
+/** The handout about network splits, from its start or from the run of one protocol. */
+export function addressOfSplits(protocol?: string): string {
+  return `#handout=splits${protocol === undefined ? '' : `&run=${protocol}`}`;
+}
+
 /** Returns null if the fragment is empty or names a run. `protocols` tells a scenario's address from a page's. */
 export function parsePageAddress(
   fragment: string,

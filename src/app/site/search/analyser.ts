@@ -19,6 +19,11 @@ function splitWords(text: string): readonly string[] {
   return plain.match(/\p{Script=Han}|(?:(?!\p{Script=Han})[\p{L}\p{N}])+/gu) ?? [];
 }
 
+/** The stemmer knows only American spelling, and would make a setting the same as a set. */
+function stemOf(word: string): string {
+  return /^settings?$/.test(word) ? 'setting' : stemmer(word.replace(/(?<=\w{4})is(?=e|ing|a[bt])/, 'iz'));
+}
+
 export class Analyser {
   private readonly stopWords: ReadonlySet<string>;
   private readonly segmenter: Segmenter;
@@ -61,8 +66,7 @@ export class Analyser {
 
   private stem(word: string): string {
     let stem = this.stems.get(word);
-    // The stemmer knows only American spelling.
-    if (stem === undefined) this.stems.set(word, (stem = stemmer(word.replace(/(?<=\w{4})is(?=e|ing|a[bt])/, 'iz'))));
+    if (stem === undefined) this.stems.set(word, (stem = stemOf(word)));
     return stem;
   }
 

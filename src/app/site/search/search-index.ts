@@ -5,7 +5,7 @@
  * `ui/root/search` fills the index from the registry, the course, the placement schemes, the routes, the commands and
  * the manual, so a new subject or page needs no entry. If a question finds the wrong result, add it to
  * `testdata/questions.txt` there. Then add a synonym to `strings/en-vocabulary.ts`, or name the best answer in
- * `strings/en-keywords.ts`.
+ * `strings/en-keywords.ts`. A new section of the manual needs a line in `strings/en-manual-index.ts`.
  */
 import { sum } from '#base/numbers.ts';
 import MiniSearch, { type Query } from 'minisearch';
@@ -115,6 +115,10 @@ export class SearchIndex<T extends Searchable> {
     // “Paxos algorithm” means Paxos, but “termination protocol” is a name in itself.
     const isSubject = topic.names !== undefined && this.subjectsNamedIn(concepts).has(topic.subject);
     return isSubject || this.nameBonus(results[0]!, matches) < SAME_NAME ? aboutTopic : results;
+  }
+
+  namesSubject(query: string): boolean {
+    return this.subjectsNamedIn(this.analyser.parseQuery(query.slice(0, MAX_QUERY_LENGTH))).size > 0;
   }
 
   private rank(query: string, matches: readonly Match[], boost: (entry: T) => number): readonly T[] {

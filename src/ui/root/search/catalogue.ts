@@ -20,6 +20,8 @@ const SLICE_MS = 8;
 /** These multiply the scores of the subject on screen, and of the kinds that a question asks for. */
 const ON_SCREEN = 1.1;
 const ASKED_KIND = 1.4;
+/** Multiplies the scores of all subjects' entries in a question about using the lab. */
+const OFF_TOPIC = 0.6;
 /** “How do I …” is usually answered by a section of the guide to the page, and not by the reference. */
 const GUIDE_SECTION = 2.1;
 /** Multiplies the score of a command if the user has typed the start of its label, and more than one word of it. */
@@ -99,13 +101,14 @@ export class Catalogue {
   }
 
   search(query: string, { embedded, live, page, plugin }: LabState): readonly Entry[] {
-    const { definitions, instructions, forManual, namesOf } = vocabularies[this.language];
+    const { definitions, instructions, forManual, aboutUsage, namesOf } = vocabularies[this.language];
     const typed = asTyped(query);
     const asks = (phrases: readonly string[]): boolean => phrases.some((phrase) => isPhrasedAs(typed, phrase));
+    const isAboutUsage = aboutUsage.some((word) => hasWord(typed, word)) && !this.index.namesSubject(query);
     const asked = [
       ...NAMED_KINDS.filter((kind) => namesOf(kind).some((name) => hasWord(typed, name.toLowerCase()))),
       ...(asks(definitions) ? ['term', 'subject'] : []),
-      ...(asks(instructions) ? ['docs', 'tool', 'command'] : []),
+      ...(asks(instructions) || isAboutUsage ? ['docs', 'tool', 'command'] : []),
     ];
     const onScreen = page?.type === 'subject' ? page.path : plugin.protocol.name;
     const wantsManual = asks(forManual);
@@ -114,6 +117,7 @@ export class Catalogue {
       if (typeof opens === 'string' && (embedded || isSavedPage || live !== undefined)) return 0;
       if (kind === 'command' && hasSeveralWords(typed) && asTyped(title).startsWith(typed)) return TYPED_COMMAND;
       if (wantsManual && id.startsWith('docs:guide#')) return GUIDE_SECTION;
+      if (isAboutUsage && subject !== null) return OFF_TOPIC;
       return (subject === onScreen ? ON_SCREEN : 1) * (asked.includes(kind) ? ASKED_KIND : 1);
     });
     return wantsManual ? withManualBeforeScenarios(results) : results;

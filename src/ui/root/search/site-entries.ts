@@ -10,6 +10,8 @@ import { CHALLENGES } from '#app/learn/exercises/challenges.ts';
 import { exerciseStrings } from '#app/learn/exercises/strings/en.ts';
 import { addressOfExample, addressOfScheme } from '#app/tool-pages/placement/example-address.ts';
 import { EXAMPLE_IDS } from '#app/tool-pages/placement/examples.ts';
+import { splitStrings } from '#app/learn/handout/strings/en.ts';
+import { addressOfSplits } from '#app/site/address/site-address.ts';
 import { OVERVIEW_ADDRESS } from '#app/site/subjects/overview.ts';
 import { subjectStrings } from '#app/site/subjects/strings/en.ts';
 import { KEY_PLACEMENT } from '#app/site/subjects/subjects.ts';
@@ -35,6 +37,11 @@ export function siteEntries(subjects: readonly Subject[], language: Language): r
       title: overview.title,
       description: overview.text,
       opens: OVERVIEW_ADDRESS,
+    }),
+    createEntry(language, 'page', 'splits', {
+      title: splitStrings[language].title,
+      description: splitStrings[language].summary,
+      opens: addressOfSplits(),
     }),
     ...Object.entries(searchStrings[language].subpages).map(([path, { title, text }]) =>
       createEntry(language, 'page', path, { title, description: text, opens: `#/${path}` }),
@@ -157,7 +164,8 @@ export function manualEntries(
     const group = contents.find((candidate) => candidate.pages.some((page) => page.name === name));
     const listed = group?.pages.find((page) => page.name === name);
     // The last group is for contributors. Its pages mention every topic, but rarely answer a user's question.
-    const sectionWeight = group === contents.at(-1) ? 0.7 : 0.9;
+    // The bibliography's titles do the same.
+    const pageWeight = group === contents.at(-1) || name === 'reference/references' ? 0.6 : 1;
     return sections.map(({ anchor, title, summary, text }) =>
       createEntry(language, 'docs', anchor === '' ? name : `${name}#${anchor}`, {
         title,
@@ -167,9 +175,9 @@ export function manualEntries(
               description: listed?.text ?? summary,
               text: `${listed?.text ?? ''} ${text}`,
               keywords: [listed?.title ?? name],
-              weight: 1.1,
+              weight: 1.1 * pageWeight,
             }
-          : { description: summary, text, place: listed?.title ?? sections[0]!.title, weight: sectionWeight }),
+          : { description: summary, text, place: listed?.title ?? sections[0]!.title, weight: 0.9 * pageWeight }),
       }),
     );
   });

@@ -12,6 +12,7 @@ export const vocabularies = inEachLanguage((language: Language) => {
     definitions: phrases(tables.map(({ intents }) => intents.definition)),
     instructions: phrases(tables.map(({ intents }) => intents.instructions)),
     forManual: phrases(tables.map(({ intents }) => intents.manual)),
+    aboutUsage: phrases(tables.map(({ intents }) => intents.usage)),
     keywordsOf: (id: string) => phrases(tables.map(({ keywords }) => keywords[id])),
     namesOf: (kind: Kind) => tables.map(({ kinds }) => kinds[kind]),
   };

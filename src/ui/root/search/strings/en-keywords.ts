@@ -1,8 +1,11 @@
+import { manualIndex } from './en-manual-index.ts';
+
 /**
  * The topics and questions for which an entry is the best answer, by the entry's id. A star stands for every subject.
  * Entries are found by their title, text and id without this table, so list only what those do not say.
  */
 export const keywords: { readonly [id: string]: string | undefined } = {
+  ...manualIndex,
   'scenario:raft/election-and-write':
     'leader election, how is a leader chosen, randomized election timeout, RequestVote, log replication, AppendEntries, when is an entry committed, commit index',
   'scenario:raft/new-leader': 'failover, new leader is elected',
@@ -133,20 +136,10 @@ export const keywords: { readonly [id: string]: string | undefined } = {
   'command:network': 'packet loss',
   'command:help': 'keyboard shortcuts',
   'command:opening': 'what is consensus, getting started',
-  'docs:guide': 'timeline, share a run, step through a run, crash a server, draw a partition',
-  'docs:guide#crash-pause-or-restart-the-leader': 'click a server or coordinator to crash it',
-  'docs:guide#change-the-number-of-servers': 'menu to add or remove servers',
-  'docs:guide#partition-the-network': 'draw a line to isolate the leader',
-  'docs:guide#undo-a-fault': 'go back after a mistake',
   'page:overview':
     'Raft versus Paxos, Raft versus ZAB, Raft versus 2PC, Paxos versus ZAB, Paxos versus 2PC, ZAB versus 2PC, Raft or Paxos, consensus versus 2PC, consensus versus atomic commit, compare consensus algorithms, compare consensus protocols, overview of the protocols, differences between the protocols',
   'docs:reference/raft#compared-with-etcd': 'etcd, real etcd, Raft versus etcd, how realistic is the lab',
   'docs:reference/zab#compared-with-zookeeper': 'ZooKeeper, real ZooKeeper, ZAB versus ZooKeeper',
   'docs:reference/ring#compared-with-cassandra': 'Cassandra, real Cassandra',
   'docs:reference/two-phase#compared-with-postgresql': 'PostgreSQL, real PostgreSQL',
-  'docs:comparing#raft-and-paxos': 'Raft versus Multi-Paxos',
-  'docs:reference/commands': 'command line flags, exit codes',
-  'docs:attach': 'test my own implementation, test my program, Gossip Glomers',
-  'docs:exercises': 'grade homework, grade students',
-  'docs:embedding': 'embed in my blog, website',
 };

@@ -16,6 +16,8 @@ export const intents = {
   definition: "what is, what are, what's, whats, what does, define, meaning of, definition of",
   instructions: 'how do i, how can i, how to, can i, where do i, where can i, where is',
   manual: 'how do i, how can i',
+  /** A question that has one of these words and names no subject is usually about using the lab. */
+  usage: 'i, my, it, this',
 };
 
 /** Each line lists words and phrases with the same meaning. Stop words inside a phrase are ignored. */
@@ -109,7 +111,7 @@ export const synonyms: readonly string[] = [
   'serializable, serializability, isolation level',
   'model checker, model checking, exhaustive, state space',
   'fuzz, fuzzer, random test, chaos, fault injection, nemesis',
-  'shrink, minimize',
+  'shrink, minimize, smaller',
   'safeguard, rule',
   'compare, comparison, versus, vs, difference, differ, side by side',
   // Forms that the stemmer does not know
@@ -143,5 +145,9 @@ export const synonyms: readonly string[] = [
   'misconception, myth',
   'references, bibliography, paper, citation, literature',
   'docs, documentation, manual',
+  'offline, without internet, without network, no internet',
+  'limit, maximum, largest, at most, big',
+  'install, set up, setup',
+  'upgrade, new version, new release, changelog, release notes',
   'introduction, intro, beginner, newbie, basics, getting started',
 ];

@@ -1,5 +1,8 @@
+import { manualIndex } from './zh-manual-index.ts';
+
 /** The Chinese topics and questions for which an entry is the best answer. The English ones apply as well. */
 export const keywords = {
+  ...manualIndex,
   'scenario:raft/election-and-write': 'Leader 选举, 选主, 随机选举超时, 日志复制, 条目什么时候提交, 提交索引',
   'scenario:raft/new-leader': 'Leader 崩溃, Leader 失效, 故障切换, 重新选举, 选出新 Leader',
   'scenario:raft/minority-leader':
@@ -116,19 +119,9 @@ export const keywords = {
   'command:network': '丢包',
   'command:help': '快捷键',
   'command:opening': '什么是共识, 入门',
-  'docs:guide': '使用说明, 时间线, 分享运行, 单步执行',
-  'docs:guide#crash-pause-or-restart-the-leader': '点击节点或协调者使其崩溃',
-  'docs:guide#change-the-number-of-servers': '添加或移除节点的菜单',
-  'docs:guide#partition-the-network': '画线隔离 Leader',
-  'docs:guide#undo-a-fault': '撤销上一步',
   'page:overview': '共识算法对比, 共识协议对比, 共识与 2PC 的区别, 协议概览, Raft 和 Paxos 哪个好',
   'docs:reference/raft#compared-with-etcd': '真实的 etcd, 与真实系统的区别',
   'docs:reference/zab#compared-with-zookeeper': '真实的 ZooKeeper',
   'docs:reference/ring#compared-with-cassandra': '真实的 Cassandra',
   'docs:reference/two-phase#compared-with-postgresql': '真实的 PostgreSQL',
-  'docs:comparing#raft-and-paxos': 'Raft 与 Multi-Paxos 的区别',
-  'docs:reference/commands': '命令行参数, 退出码',
-  'docs:attach': '测试我自己的实现, 测试我的程序',
-  'docs:exercises': '批改作业, 给学生评分',
-  'docs:embedding': '嵌入博客, 嵌入网站',
 };
