@@ -7,10 +7,16 @@ import type { Goal } from '#model/guide.ts';
 import { traceUntil } from '#model/trace.ts';
 import { plugins } from '#protocols/index.ts';
 import { presetOf } from '#testing/scenario-run.ts';
-import { OVERVIEW_PROTOCOLS, OVERVIEW_SCENARIOS, OVERVIEW_TOPICS, type OverviewCells } from './overview.ts';
+import {
+  OVERVIEW_PROTOCOLS,
+  OVERVIEW_SCENARIOS,
+  OVERVIEW_TOPICS,
+  type OverviewCells,
+  type ScenarioTopic,
+} from './overview.ts';
 
 /** The events that show each answer, in order. */
-const EVIDENCE: OverviewCells<readonly Goal[]> = {
+const EVIDENCE: OverviewCells<readonly Goal[], ScenarioTopic> = {
   raft: {
     agreement: ['note committed index=1', 'note committed index=2 holders=["n2","n3"]', 'reply c1.1 ok'],
     // n1 does not have the newest log, but it is recent enough for a majority.
@@ -48,7 +54,9 @@ async function findMissing(protocol: string, id: string, goals: readonly Goal[])
   return null;
 }
 
-const cells = OVERVIEW_PROTOCOLS.flatMap((protocol) => OVERVIEW_TOPICS.map((topic) => ({ protocol, topic })));
+// The answers about a split are checked with their handout, in `splits.test.ts`.
+const topics = OVERVIEW_TOPICS.filter((topic) => topic !== 'split');
+const cells = OVERVIEW_PROTOCOLS.flatMap((protocol) => topics.map((topic) => ({ protocol, topic })));
 
 test.each(cells)('the run of $protocol shows the answer about $topic', async ({ protocol, topic }) => {
   expect(await findMissing(protocol, OVERVIEW_SCENARIOS[protocol][topic], EVIDENCE[protocol][topic])).toBeNull();

@@ -1,6 +1,8 @@
 /** The pages under `#/learn`. */
 import { ListChecks, MonitorPlay, PencilLine, Play } from 'lucide-react';
 import { COURSE } from '#app/learn/course/course.ts';
+import { splitStrings } from '#app/learn/handout/strings/en.ts';
+import { addressOfSplits } from '#app/site/address/site-address.ts';
 import { openRunDialog } from '#ui/pages/tools/open-run-dialog.ts';
 import { toolsStrings } from '#ui/pages/tools/strings/en.ts';
 import { Card } from '#ui/shared/page/Card.tsx';
@@ -8,6 +10,7 @@ import { Section } from '#ui/shared/page/Section.tsx';
 import content from '#ui/shared/page/content.module.css';
 import { NotFound } from '#ui/shared/page/NotFound.tsx';
 import { ViewFrame, type PageProps } from '#ui/shared/page/ViewFrame.tsx';
+import controls from '#ui/shared/theme/controls.module.css';
 import { useLab, useStrings } from '#ui/shared/use-lab.ts';
 import { Claims } from './claims/Claims.tsx';
 import { Challenges } from './exercises/Challenges.tsx';
@@ -49,6 +52,18 @@ function Teachers() {
   );
 }
 
+function Splits() {
+  const { title, summary } = useStrings(splitStrings);
+  return (
+    <Section title={title} text={summary}>
+      <a className={`${controls.button} ${content.action}`} href={addressOfSplits()}>
+        <Play size={14} aria-hidden />
+        {useStrings(learnStrings).openHandout}
+      </a>
+    </Section>
+  );
+}
+
 const PARTS = ['course', 'challenges', 'raft', 'misconceptions', 'teachers'] as const;
 
 export function Learn({ title, path, query }: PageProps) {
@@ -74,6 +89,7 @@ export function Learn({ title, path, query }: PageProps) {
       {part === 'course' && (
         <>
           <ShortCourse />
+          <Splits />
           <AllLessons />
           <div className={content.columns}>
             <Review />

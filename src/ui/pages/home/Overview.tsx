@@ -1,9 +1,9 @@
 /** How the four protocols differ. Each answer links to a run that shows it. */
 import { Play } from 'lucide-react';
-import { addressOfScenario } from '#app/site/address/site-address.ts';
-import { OVERVIEW_PROTOCOLS, OVERVIEW_SCENARIOS, OVERVIEW_TOPICS } from '#app/site/subjects/overview.ts';
+import { addressOfAnswer, OVERVIEW_PROTOCOLS, OVERVIEW_TOPICS } from '#app/site/subjects/overview.ts';
 import { coreSubjectStrings } from '#app/site/subjects/strings/core.ts';
 import { subjectStrings } from '#app/site/subjects/strings/en.ts';
+import { addressInManual } from '#model/manual.ts';
 import { useStrings } from '#ui/shared/use-lab.ts';
 import styles from './overview.module.css';
 import { homeStrings } from './strings/en.ts';
@@ -40,9 +40,7 @@ export function Overview({ isWanted }: { readonly isWanted: boolean }) {
               <th scope="row">{topics[topic]}</th>
               {OVERVIEW_PROTOCOLS.map((protocol) => (
                 <td key={protocol}>
-                  <a
-                    href={addressOfScenario({ protocol, scenario: OVERVIEW_SCENARIOS[protocol][topic], guided: true })}
-                  >
+                  <a href={addressOfAnswer(protocol, topic)}>
                     <Play size={12} aria-hidden />
                     <span className={styles.protocol}>{core[protocol].short}</span>
                     {answers[protocol][topic]}
@@ -54,7 +52,8 @@ export function Overview({ isWanted }: { readonly isWanted: boolean }) {
         </tbody>
       </table>
       <p>
-        <a href="#/multi-paxos/one-write">{multiPaxos.name}</a> {multiPaxos.text}
+        <a href="#/multi-paxos/one-write">{multiPaxos.name}</a> {multiPaxos.text}{' '}
+        <a href={addressInManual('comparing', 'raft-and-paxos')}>{multiPaxos.table}</a>
       </p>
     </section>
   );

@@ -46,6 +46,7 @@ const en = {
     },
     gradeCommand: 'npx consensus-lab grade links.txt --lesson figure-8',
   },
+  openHandout: 'Open the handout',
   list: {
     title: 'All lessons',
     text: (finished: number, of: number) => `Take them in any order. You have finished ${finished} of ${of}.`,

@@ -29,6 +29,7 @@ export const table = translate<typeof learnStrings>('learn', {
     grading: { title: '评分', text: '学生以链接的形式提交自己的运行记录。命令行工具会逐个重放，并输出结果。' },
     gradeCommand: 'npx consensus-lab grade links.txt --lesson figure-8',
   },
+  openHandout: '打开讲义',
   list: {
     title: '全部课程',
     text: (finished, of) => zh`可以按任意顺序学习。共 ${of} 节课，你已完成 ${finished} 节。`,

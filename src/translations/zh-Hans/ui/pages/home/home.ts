@@ -21,30 +21,43 @@ export const table = translate<typeof homeStrings>('home', {
     track: '动手实现 Raft',
   },
   overview: {
-    topics: { agreement: '谁就什么达成一致？', leader: '由谁主导？', crash: '主导者崩溃了怎么办？' },
+    topics: {
+      agreement: '谁就什么达成一致？',
+      leader: '由谁主导？',
+      crash: '主导者崩溃了怎么办？',
+      split: '网络分区了怎么办？',
+    },
     answers: {
       raft: {
         agreement: '多数派就写入日志达成一致',
         leader: '日志足够新的任一节点',
         crash: '选出下一个任期的 Leader',
+        split: '只有多数派能提交写入',
       },
       paxos: {
         agreement: '多数派就一个值达成一致',
         leader: '任一 Proposer，因此可能互相竞争',
         crash: '另一个 Proposer 用更大的提案编号继续',
+        split: '只有多数派能选定值',
       },
       zab: {
         agreement: '多数派就 ZooKeeper 的写入日志达成一致',
         leader: '多数派中事务历史最新的节点',
         crash: '选出新 Leader，它先与多数派同步',
+        split: '只有多数派能提交，被隔离的 Leader 会退位',
       },
       'two-phase': {
         agreement: '所有参与者就提交事务达成一致',
         leader: '协调者，不经选举产生',
         crash: '参与者可能一直阻塞到它恢复',
+        split: '涉及两侧的事务无法提交',
       },
     },
-    multiPaxos: { name: 'Multi-Paxos', text: '通过反复运行 Paxos，就一份日志达成一致。' },
+    multiPaxos: {
+      name: 'Multi-Paxos',
+      text: '通过反复运行 Paxos，就一份日志达成一致。',
+      table: '看看它与 Raft 的区别。',
+    },
   },
   questions: '从一个问题开始',
   subjects: '全部专题',
