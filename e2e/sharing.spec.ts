@@ -90,7 +90,8 @@ test('on plain HTTP, partitions and copying work, and links have the public addr
   await lab.rests(21);
   await copyLink(page);
   await expect(page.getByRole('button', { name: 'Copied' })).toBeFocused();
-  await expect(notice(page)).toHaveCount(0);
+  await expect(notice(page).getByRole('button', { name: 'Add a title and remarks…' })).toBeVisible();
+  await expect(notice(page).getByRole('paragraph')).toHaveCount(0);
   expect(await readClipboard(page)).toMatch(/^https:\/\/public\.test\/#s=.*&t=21/);
 
   await page.evaluate(`lab.openDialog({ type: 'share' })`);

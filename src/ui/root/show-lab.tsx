@@ -5,9 +5,11 @@
 import { flushSync } from 'react-dom';
 import { createRoot } from 'react-dom/client';
 import type { Lab } from '#app/lab.ts';
+import { handoutOf } from '#app/play/remarks/remarks.ts';
 import { keepPreferences } from '#app/screen/preferences.ts';
 import { waitUntil } from '#app/screen/wait-until.ts';
 import { openFirstRun } from '#app/site/address/first-run.ts';
+import { resumeRemarks } from '#app/site/address/remarks-entry.ts';
 import { syncAddress } from '#app/site/address/sync-address.ts';
 import type { LabState } from '#app/state.ts';
 import type { PluginSource } from '#model/plugin.ts';
@@ -17,6 +19,7 @@ import { preloadReading } from '#ui/run/use-round.ts';
 import { glossaryOf } from '#ui/shared/glossary/glossary.ts';
 import { LabContext } from '#ui/shared/use-lab.ts';
 import { App } from './App.tsx';
+import { RemarkBand } from './remarks/lazy-band.ts';
 import { beginOnPage, routes } from './routes.ts';
 
 /** A replay that takes longer than this shows its progress. */
@@ -61,6 +64,7 @@ export async function showLab(
     .then(() => sleep(LONG_REPLAY_MS))
     .then(() => isReplaying(lab.store.getState()) && render());
   const isOpened = await openFirstRun(lab, plugins);
+  if (!embedded) await resumeRemarks(lab, plugins);
   // The queue keeps a run that plays by itself from moving before it can be seen.
   await lab.screen.queue(async () => {
     if (!isRendered) await Promise.race([preloadParts(lab), sleep(MAX_WAIT_FOR_PARTS_MS)]);
@@ -89,6 +93,7 @@ function preloadParts(lab: Lab): Promise<unknown> {
     glossaryOf(plugin, language),
     preloadReading(lab),
     preloadArrangement(state),
+    handoutOf(lab).getState() && RemarkBand.preload(),
   ]);
 }
 

@@ -2,6 +2,7 @@
 import { Info, X } from 'lucide-react';
 import { useEffect, useRef, type CSSProperties, type ReactNode } from 'react';
 import { createPortal } from 'react-dom';
+import { canRemark } from '#app/play/remarks/on-screen.ts';
 import { isSavedPage } from '#ui/shared/saved-page.ts';
 import { commonStrings } from '#ui/shared/strings/en.ts';
 import controls from '#ui/shared/theme/controls.module.css';
@@ -10,6 +11,7 @@ import styles from './copy.module.css';
 import { warningsAbout } from './link-warnings.ts';
 import { LinkWarnings } from './LinkWarnings.tsx';
 import { localContentOf } from './page-link.ts';
+import { RemarksButton, RemarksInLink } from './RemarksInLink.tsx';
 import { SaveWebPage } from './SaveWebPage.tsx';
 import { copyStrings } from './strings/en.ts';
 
@@ -31,8 +33,10 @@ export function CopyNotice({ text, isCopied, button, offersFile, close }: Props)
   const hasManual = useLabState(({ live, embedded }) => live === undefined && !embedded && !isSavedPage);
   const manually = isCopied ? null : <SelectedText key={text} text={text} />;
   const warnings = warningsAbout(text, strings);
-  const omitted = localContentOf(useLab());
-  if (button === null || (isCopied && omitted === null && warnings.length === 0)) return manually;
+  const lab = useLab();
+  const omitted = localContentOf(lab);
+  const takesRemarks = offersFile && canRemark(lab);
+  if (button === null || (isCopied && omitted === null && warnings.length === 0 && !takesRemarks)) return manually;
   return (
     <Floating button={button} close={close}>
       <div className={styles.head}>
@@ -48,8 +52,10 @@ export function CopyNotice({ text, isCopied, button, offersFile, close }: Props)
           {strings.without[omitted]}
         </p>
       )}
+      {takesRemarks && <RemarksInLink />}
       <LinkWarnings url={text} />
       <div className={styles.actions}>
+        {takesRemarks && <RemarksButton close={close} />}
         {offersFile && <SaveWebPage onSaved={close} />}
         {hasManual && warnings.includes(strings.thisComputer) && <a href="#/docs/hosting">{strings.publish}</a>}
       </div>

@@ -1,0 +1,99 @@
+/** Keeps a handout in step with the screen. An author's change replaces its run, and anyone else's is a detour. */
+import type { Lab } from '#app/lab.ts';
+import { controllerOf } from '#app/play/stepping/controller.ts';
+import { cachedPerObject } from '#base/maps.ts';
+import { canRemark, placeOnScreen } from './on-screen.ts';
+import { followPin, pinAt, type Pin } from './pins.ts';
+import { findPlace, whereOf } from './places.ts';
+import {
+  handoutOf,
+  isWriting,
+  lastPlaces,
+  relatedRun,
+  runIds,
+  runOnScreen,
+  type HandoutRun,
+  type Remark,
+} from './remarks.ts';
+import { captureRun, copyOf, findRun, replaceRemarks, shareCopy, updateHandout, updateRun } from './runs.ts';
+
+class Follower {
+  /** Settles once the remarks have followed the latest change. */
+  moving: Promise<void> = Promise.resolve();
+  private readonly lab: Lab;
+  /** A presenter's experiment stays a detour after the presentation has ended. */
+  private isDetour = false;
+
+  constructor(lab: Lab) {
+    this.lab = lab;
+    // Editing the start opens a new scenario, which still belongs to the same run.
+    lab.store.subscribe(({ original }, before) => {
+      const id = runIds.get(before.original);
+      const isEdit = controllerOf(lab).mode.kind === 'editing-start' && !runIds.has(original);
+      if (isEdit && id !== undefined) runIds.set(original, id);
+    });
+    controllerOf(lab).subscribe(() => this.update());
+  }
+
+  /** Makes the run on screen the new version of `run`, and moves the remarks to their moments in it. */
+  adopt(run: HandoutRun): void {
+    const { lab } = this;
+    for (const remark of run.remarks.filter((one) => !anchors.has(one)))
+      anchors.set(remark, { pin: pinOf(run, remark), needsCheck: remark.needsCheck === true });
+    const changed = { ...run, ...captureRun(lab, run.id) };
+    updateRun(lab, run.id, changed);
+    this.moving = this.moving.then(() => moveRemarks(lab, changed)).catch((error: unknown) => lab.screen.fail(error));
+  }
+
+  private update(): void {
+    const { lab } = this;
+    const run = relatedRun(lab);
+    if (run === null) return;
+    const handout = handoutOf(lab).getState()!;
+    const index = handout.runs.indexOf(run);
+    // A subject's tab or Undo can bring back another of the runs.
+    if (index !== handout.index) return updateHandout(lab, { index });
+    if (runOnScreen(lab) !== null) {
+      this.isDetour = false;
+      lastPlaces.set(lab, placeOnScreen(lab));
+    } else if (!isWriting(lab) || !canRemark(lab)) this.isDetour = true;
+    else if (!this.isDetour) this.adopt(run);
+  }
+}
+
+export const followerOf = cachedPerObject((lab: Lab) => new Follower(lab));
+
+/** A remark as its author last left it. Every change is measured against this, so Undo restores the remark exactly. */
+interface Anchor {
+  /** Null if the remark had no place. */
+  readonly pin: Promise<Pin | null>;
+  readonly needsCheck: boolean;
+}
+
+const anchors = new WeakMap<Remark, Anchor>();
+
+async function pinOf(run: HandoutRun, { place, where }: Remark): Promise<Pin | null> {
+  const branch = await copyOf(run);
+  const found = place === undefined ? await findPlace(branch, where) : place;
+  return found && pinAt(branch, found);
+}
+
+async function moveRemarks(lab: Lab, run: HandoutRun): Promise<void> {
+  const { id, shared } = run;
+  const branch = await copyOf(run);
+  const moved = new Map<Remark, Remark>();
+  for (const remark of findRun(lab, id)?.remarks ?? []) {
+    const anchor = anchors.get(remark);
+    if (anchor === undefined) continue;
+    const pin = await anchor.pin;
+    const { place, isMoved } = pin === null ? { place: null, isMoved: false } : await followPin(branch, pin);
+    const needsCheck = place !== null && (isMoved || anchor.needsCheck);
+    const next = { ...remark, place, where: whereOf(place), needsCheck };
+    anchors.set(next, anchor);
+    moved.set(remark, next);
+  }
+  // The saved run must contain the remarks' events.
+  const isShort = [...moved.values()].some(({ place }) => place && place.to > shared.trace.length);
+  if (isShort && findRun(lab, id)?.shared === shared) updateRun(lab, id, { shared: shareCopy(branch, shared) });
+  replaceRemarks(lab, id, moved);
+}

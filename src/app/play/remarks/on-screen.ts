@@ -1,0 +1,27 @@
+/** Which place and which remark the screen shows. */
+import type { Lab } from '#app/lab.ts';
+import { endOfStart } from '#app/narration/rounds/stops.ts';
+import { hasSteps } from '#app/play/compare/step-access.ts';
+import { controllerOf } from '#app/play/stepping/controller.ts';
+import { remarkAt, type Place } from './remarks.ts';
+
+/** Lessons, exercises, comparisons, witnesses and attached programs take no remarks. */
+export function canRemark(lab: Lab): boolean {
+  const { kind } = controllerOf(lab).narrated;
+  return (kind === 'free' || kind === 'guide') && hasSteps(lab.store.getState().branch);
+}
+
+/** While a round is playing, this is its end. */
+export function placeOnScreen(lab: Lab): Place {
+  const { roundTarget, showsConclusion, lull } = controllerOf(lab);
+  const { branch, cursor } = lab.store.getState();
+  const start = endOfStart(branch);
+  const to = Math.max(start, roundTarget ?? (lull?.ending ? lull.since : cursor));
+  const kind = showsConclusion ? 'conclusion' : to === start ? 'start' : 'round';
+  return { kind, to, at: (branch.moments[to] ?? branch.moments.at(-1)!).world.now };
+}
+
+/** Returns '' if there is none. */
+export function remarkOnScreen(lab: Lab): string {
+  return remarkAt(lab, placeOnScreen(lab));
+}

@@ -1,0 +1,152 @@
+/** One run of the list, with its remarks. */
+import { ArrowUp, Copy, Trash2 } from 'lucide-react';
+import { useEffect, useState } from 'react';
+import {
+  canAddRun,
+  confirmRemark,
+  duplicateRun,
+  moveRemarkHere,
+  moveRunUp,
+  removeRemark,
+  removeRun,
+} from '#app/play/remarks/author.ts';
+import { loadLabels } from '#app/play/remarks/labels.ts';
+import { remarkOnScreen } from '#app/play/remarks/on-screen.ts';
+import { goToRun } from '#app/play/remarks/reader.ts';
+import { runOnScreen, type Handout, type HandoutRun, type Place, type Remark } from '#app/play/remarks/remarks.ts';
+import { placeRemarks } from '#app/play/remarks/runs.ts';
+import { remarkStrings } from '#app/play/remarks/strings/en.ts';
+import { useControl } from '#ui/run/use-controller.ts';
+import controls from '#ui/shared/theme/controls.module.css';
+import { IconButton } from '#ui/shared/theme/IconButton.tsx';
+import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
+import { addRemark } from './add-remark.ts';
+import styles from './list.module.css';
+import { useRunName } from './use-run-name.ts';
+
+interface Props {
+  readonly handout: Handout;
+  readonly index: number;
+  /** Applies one of the author's changes. A reader has none. */
+  readonly edit?: (change: () => void, isRemoval?: boolean) => void;
+}
+
+export function RunItem({ handout, index, edit }: Props) {
+  const lab = useLab();
+  const { list, moments, byAuthor } = useStrings(remarkStrings);
+  const run = handout.runs[index]!;
+  const name = useRunName(handout, index);
+  const isOnScreen = useControl(() => runOnScreen(lab) === run);
+  const labelOf = useLabels(run);
+  const open = (place?: Place | null): Promise<void> => {
+    lab.openDialog(null);
+    return goToRun(lab, index, place);
+  };
+  const write = async (place?: Place | null): Promise<void> => {
+    lab.openDialog(null);
+    if (place || !isOnScreen) await open(place);
+    addRemark(lab);
+  };
+  return (
+    <li>
+      <div className={styles.head}>
+        <button type="button" className={controls.link} aria-current={isOnScreen} onClick={() => void open()}>
+          {name}
+        </button>
+        {edit && index > 0 && (
+          <IconButton label={list.up(name)} onClick={() => edit(() => moveRunUp(lab, index))}>
+            <ArrowUp size={14} aria-hidden />
+          </IconButton>
+        )}
+        {edit && canAddRun(lab) && (
+          <IconButton label={list.duplicate(name)} onClick={() => edit(() => duplicateRun(lab, index))}>
+            <Copy size={14} aria-hidden />
+          </IconButton>
+        )}
+        {edit && handout.runs.length > 1 && (
+          <IconButton label={list.remove(name)} onClick={() => edit(() => removeRun(lab, index), true)}>
+            <Trash2 size={14} aria-hidden />
+          </IconButton>
+        )}
+      </div>
+      {edit && run.remarks.length === 0 && (
+        <p className={styles.empty}>
+          <span>{list.empty}</span>{' '}
+          <button type="button" className={controls.link} onClick={() => void write()}>
+            {list.write}
+          </button>
+        </p>
+      )}
+      {run.remarks.map((remark, key) => {
+        const { place, text } = remark;
+        const isWhole = place === null || remark.needsCheck === true;
+        const words = (
+          <>
+            <small>{!edit ? byAuthor : place === null ? moments.none : place && labelOf?.(place)}</small>{' '}
+            <q dir="auto" data-whole={isWhole}>
+              {text}
+            </q>
+          </>
+        );
+        if (!edit && place !== null) return null;
+        return (
+          <div key={key} className={styles.row}>
+            {place ? (
+              <button type="button" className={styles.remark} onClick={() => void write(place)}>
+                {words}
+              </button>
+            ) : (
+              <p className={styles.remark}>{words}</p>
+            )}
+            {edit && (
+              <IconButton label={list.remove(text)} onClick={() => edit(() => removeRemark(lab, run, remark), true)}>
+                <Trash2 size={14} aria-hidden />
+              </IconButton>
+            )}
+            {edit && isWhole && <Repair run={run} remark={remark} edit={edit} />}
+          </div>
+        );
+      })}
+    </li>
+  );
+}
+
+interface RepairProps {
+  readonly run: HandoutRun;
+  readonly remark: Remark;
+  readonly edit: NonNullable<Props['edit']>;
+}
+
+function Repair({ run, remark, edit }: RepairProps) {
+  const lab = useLab();
+  const { check } = useStrings(remarkStrings);
+  const isFree = useControl(() => runOnScreen(lab) === run && remarkOnScreen(lab) === '');
+  return (
+    <p className={styles.check}>
+      <span>{remark.place === null ? check.unplaced : check.moved}</span>
+      {remark.place !== null && (
+        <button type="button" className={controls.link} onClick={() => edit(() => confirmRemark(lab, run, remark))}>
+          {check.confirm}
+        </button>
+      )}
+      {isFree && (
+        <button type="button" className={controls.link} onClick={() => edit(() => moveRemarkHere(lab, remark))}>
+          {check.moveHere}
+        </button>
+      )}
+    </p>
+  );
+}
+
+/** Replays the run if it has not been on screen, so that its remarks get their places. */
+function useLabels(run: HandoutRun): ((place: Place) => string) | null {
+  const lab = useLab();
+  const language = useLabState((state) => state.language);
+  const [labels, setLabels] = useState<{ readonly of: (place: Place) => string } | null>(null);
+  useEffect(() => {
+    placeRemarks(lab, run)
+      .then(async () => setLabels({ of: await loadLabels(run, language) }))
+      .catch((error: unknown) => lab.screen.fail(error));
+  }, [lab, run, language]);
+  return labels?.of ?? null;
+}

@@ -1,0 +1,10 @@
+import { useEffect, useState } from 'react';
+import { drafts, listDrafts } from '#app/play/remarks/drafts.ts';
+import type { Handout } from '#app/play/remarks/remarks.ts';
+
+/** The browser's drafts, apart from that of the handout itself. */
+export function useEarlierDrafts({ draft }: Handout): ReturnType<typeof listDrafts> {
+  const [all, setAll] = useState(listDrafts);
+  useEffect(() => drafts.subscribe(() => setAll(listDrafts())), []);
+  return all.filter(({ id }) => id !== draft);
+}

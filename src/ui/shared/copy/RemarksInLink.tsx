@@ -1,0 +1,37 @@
+/** What the note after Copy link says about remarks. */
+import { Info } from 'lucide-react';
+import { handoutForAddress, runOnScreen } from '#app/play/remarks/remarks.ts';
+import { remarkStrings } from '#app/play/remarks/strings/en.ts';
+import controls from '#ui/shared/theme/controls.module.css';
+import { useLab, useStrings } from '#ui/shared/use-lab.ts';
+import styles from './copy.module.css';
+
+export function RemarksInLink() {
+  const lab = useLab();
+  const { link } = useStrings(remarkStrings);
+  const runs = handoutForAddress(lab)?.runs;
+  if (runs === undefined) return null;
+  const remarks = runs.flatMap((run) => run.remarks);
+  return (
+    <p className={styles.warning}>
+      <Info size={15} aria-hidden />
+      {runOnScreen(lab) === null ? link.lacks : link.has(remarks.length, runs.length)}
+    </p>
+  );
+}
+
+export function RemarksButton({ close }: { readonly close: () => void }) {
+  const lab = useLab();
+  const strings = useStrings(remarkStrings);
+  const handout = handoutForAddress(lab);
+  if (handout?.isAuthor === false) return null;
+  const open = (): void => {
+    close();
+    lab.openDialog({ type: 'remarks' });
+  };
+  return (
+    <button type="button" className={controls.button} onClick={open}>
+      {handout === null ? strings.add : strings.band.list}
+    </button>
+  );
+}
