@@ -81,4 +81,19 @@ test.describe('on a phone', () => {
     await lab.site.getByRole('button', { name: 'Menu' }).tap();
     await expect(page.getByRole('menuitem', { name: 'Docs' })).toBeVisible();
   });
+
+  test('a run goes on after a long press for which the browser also fires contextmenu', async ({ lab, page }) => {
+    await lab.open('#/raft/new-leader');
+    const { x, y, width, height } = (await lab.node('n2').locator('circle').first().boundingBox())!;
+    const [clientX, clientY] = [x + width / 2, y + height / 2];
+    const session = await page.context().newCDPSession(page);
+    await page.evaluate(() => window.lab.play());
+    await session.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: [{ x: clientX, y: clientY }] });
+    await expect(page.getByRole('menu')).toBeVisible();
+    await page.locator('[aria-label^="node n2"]').dispatchEvent('contextmenu', { clientX, clientY });
+    await session.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
+    await expect(lab.root).toHaveAttribute('data-status', 'paused');
+    await lab.press('Escape');
+    await expect(lab.root).toHaveAttribute('data-status', 'playing');
+  });
 });

@@ -7,6 +7,7 @@ import { plugins } from '#protocols/index.ts';
 import store from '#protocols/store/index.ts';
 import { reportOf, smallLoadTest, smallStoreTest } from '#testing/load-tests.ts';
 import { sample } from '#testing/sample.ts';
+import { button, click } from './other-browser-input.ts';
 import { findOthers, type OtherBrowser } from './other-browsers.ts';
 import { cachedSite, OwnSite } from './own-site.ts';
 
@@ -100,3 +101,67 @@ test('WebKit: one reload recovers from a failed download', async () => {
     await site.stop();
   }
 });
+
+const MENU = `document.querySelector('header [aria-label=Menu]')`;
+
+/** Opens a story while the server answers 503 for the files that match, until the returned function is called. */
+async function openDuringOutage(browser: OtherBrowser, site: OwnSite, files: RegExp): Promise<() => void> {
+  const serve = cachedSite();
+  site.answer = (request, response) =>
+    files.test(request.url!) ? response.writeHead(503).end() : serve(request, response);
+  await site.start();
+  await browser.open(`${site.address()}#/raft/new-leader`);
+  await expect.poll(() => attribute(browser, 'host')).toBe('workers');
+  return () => void (site.answer = serve);
+}
+
+for (const { name, launch, needs } of findOthers())
+  test.describe(name, () => {
+    test.skip(launch === null, `${name} is not here: it takes ${needs}`);
+    let site: OwnSite;
+    let browser: OtherBrowser;
+    test.beforeEach(async () => {
+      test.setTimeout(180_000); // The test starts a browser.
+      site = new OwnSite();
+      browser = await launch!();
+      started = browser;
+    });
+    test.afterEach(() => site.stop());
+
+    test('an outage before the first click harms neither the menus nor the offline copy', async () => {
+      const endOutage = await openDuringOutage(browser, site, /assets\/(menus|prefetch)-/);
+      await browser.evaluate(`${MENU}.focus()`);
+      await browser.evaluate(`${MENU}.dispatchEvent(new PointerEvent('pointerover', { bubbles: true }))`);
+      await expect.poll(() => site.requests).toContainEqual(expect.stringContaining('assets/prefetch-'));
+      endOutage();
+      await expectMenusToOpen(browser);
+      await expect.poll(() => attribute(browser, 'offline'), { timeout: 90_000 }).not.toBeNull();
+    });
+
+    test('after a menu has failed to load, the run continues in a new tab', async () => {
+      const endOutage = await openDuringOutage(browser, site, /assets\/menus-/);
+      await browser.evaluate(`void lab.choose({ type: 'crash', node: 'n2' })`);
+      await click(browser, MENU);
+      const alert = () => browser.evaluate(`document.querySelector('[role=alert]')?.textContent ?? ''`);
+      await expect.poll(alert).toContain('Continue in a new tab to load the missing part');
+      endOutage();
+      await click(browser, button('Continue in a new tab'));
+      await expect.poll(() => browser.switchToNewTab()).toBe(true);
+      await expect
+        .poll(() => browser.evaluate(`document.querySelector('[aria-label^="node n2"]')?.ariaLabel`))
+        .toContain('down');
+      await expectMenusToOpen(browser);
+    });
+
+    test('the first "Open a file…" shows the chooser during the click', async ({ baseURL }) => {
+      await browser.open(`${baseURL!}#/raft/new-leader`);
+      await expect.poll(() => attribute(browser, 'host')).toBe('workers');
+      // WebDriver cannot see or close a native dialog.
+      await browser.evaluate(`void (HTMLInputElement.prototype.click = function () {
+        document.documentElement.dataset.chooser = this.type + ' during ' + window.event?.type;
+      })`);
+      await click(browser, MENU);
+      await click(browser, button('Open a file'));
+      await expect.poll(() => attribute(browser, 'chooser')).toBe('file during click');
+    });
+  });

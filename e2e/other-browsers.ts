@@ -20,6 +20,8 @@ export interface OtherBrowser {
   /** Clicks at one point, or drags through several. */
   stroke(points: readonly Point[]): Promise<void>;
   paste(): Promise<void>;
+  /** Directs later commands to a tab that the page has opened. Returns false if there is none. */
+  switchToNewTab(): Promise<boolean>;
   close(): Promise<void>;
 }
 
@@ -44,6 +46,13 @@ function createInput(perform: (parameters: object) => Promise<unknown>): Pick<Ot
       await perform({ actions: [{ type: 'key', id: 'keys', actions }] });
     },
   };
+}
+
+/** Switches to a window handle other than the current one, if there is any. */
+async function switchTab(current: unknown, all: unknown, switchTo: (parameters: object) => Promise<unknown>) {
+  const handle = (all as readonly string[]).find((other) => other !== current);
+  if (handle !== undefined) await switchTo({ handle });
+  return handle !== undefined;
 }
 
 export interface Found {
@@ -145,6 +154,12 @@ async function launchFirefox(path: string): Promise<OtherBrowser> {
       const answer = await marionette.command('WebDriver:ExecuteScript', { script: `return ${expression}`, args: [] });
       return (answer as { readonly value: unknown }).value;
     },
+    switchToNewTab: async () =>
+      switchTab(
+        ((await marionette.command('WebDriver:GetWindowHandle', {})) as { readonly value: string }).value,
+        await marionette.command('WebDriver:GetWindowHandles', {}),
+        (parameters) => marionette.command('WebDriver:SwitchToWindow', parameters),
+      ),
     close: async () => {
       marionette.end();
       await ends(program);
@@ -239,6 +254,12 @@ async function launchWebKit(path: string, virtual: string | null): Promise<Other
     open: async (url) => void (await ask(`/${sessionId}/url`, { url })),
     reload: async () => void (await ask(`/${sessionId}/refresh`, {})),
     evaluate: (expression) => ask(`/${sessionId}/execute/sync`, { script: `return ${expression}`, args: [] }),
+    switchToNewTab: async () =>
+      switchTab(
+        await ask(`/${sessionId}/window`, null, 'GET'),
+        await ask(`/${sessionId}/window/handles`, null, 'GET'),
+        (parameters) => ask(`/${sessionId}/window`, parameters),
+      ),
     close: async () => {
       await ask(`/${sessionId}`, null, 'DELETE');
       await ends(program);

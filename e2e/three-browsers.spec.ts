@@ -1,6 +1,7 @@
 /** In each browser, a user steps, crashes a server, draws a partition and copies the link, which another browser opens. */
 import { expect, test, type Page } from '@playwright/test';
 import { sample } from '#testing/sample.ts';
+import { button, click, locate } from './other-browser-input.ts';
 import { findOthers, type OtherBrowser, type Point } from './other-browsers.ts';
 
 function drive(page: Page): OtherBrowser {
@@ -15,30 +16,15 @@ function drive(page: Page): OtherBrowser {
       await page.mouse.up();
     },
     paste: () => page.keyboard.press('ControlOrMeta+v'),
+    switchToNewTab: () => Promise.reject(new Error('Use Playwright’s own pages in Chromium')),
     close: () => page.close(),
   };
 }
 
-const button = (text: string) =>
-  `[...document.querySelectorAll('button')].find((one) => one.textContent.trim().startsWith('${text}'))`;
 const server = (id: string) => `document.querySelector('[data-key="node ${id}"] circle')`;
 const ROOT = 'document.documentElement.dataset';
 const CRASHED = `lab.trace().script.flatMap(([, , choice]) => (choice.type === 'crash' ? [choice.node] : []))`;
 const WORLD = 'JSON.stringify(lab.store.getState().branch.moments[lab.store.getState().cursor].world)';
-
-async function locate(browser: OtherBrowser, element: string) {
-  await expect.poll(() => browser.evaluate(`${element} != null`), element).toBe(true);
-  const { x, y, width, height } = (await browser.evaluate(`${element}.getBoundingClientRect().toJSON()`)) as Record<
-    'x' | 'y' | 'width' | 'height',
-    number
-  >;
-  return { x: x + width / 2, y: y + height / 2, radius: width / 2 };
-}
-
-async function click(browser: OtherBrowser, element: string): Promise<void> {
-  const { x, y } = await locate(browser, element);
-  await browser.stroke([[x, y]]);
-}
 
 /** Acts, and waits until the run has moved on and rests again. */
 async function advance(browser: OtherBrowser, act: () => Promise<void>): Promise<void> {

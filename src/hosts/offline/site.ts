@@ -66,6 +66,8 @@ export interface Manifest {
   readonly build: string;
   /** All assets of the build. */
   readonly files: readonly string[];
+  /** The scripts that make the offline copy, except those that the page has already loaded. */
+  readonly prefetcher: readonly string[];
   /** JSON files that map the names of many small assets to their text, each with the indexes of its assets. */
   readonly packs: { readonly [file: string]: readonly number[] };
   /** The run screen without any subject. */

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import type { Plugin, Rolldown } from 'vite';
 import { BUILD_META, MANIFEST_FILE, PRELOADS_ID, type Manifest, type Part } from '#hosts/offline/site.ts';
 import { REGISTRY } from '#protocols/registry.ts';
+import { moduleId } from '#setup/screens.mjs';
 import { filesOf, reachableEntries, startersOf, translationsOf, type Imports, type Program } from './offline-files.ts';
 import { writePacks } from './offline-packs.ts';
 import { addPreloads, bundlePreloadScript } from './preloads.ts';
@@ -35,7 +36,8 @@ export function offlineManifest(build: string): { readonly page: Plugin; readonl
         const index = join(dir, 'index.html');
         writeFileSync(index, addPreloads(readFileSync(index, 'utf8'), files, page, workers));
         const parts = listParts(files, page, workers);
-        const manifest: Manifest = { build, files, ...parts, packs: writePacks(dir, { files, ...parts }) };
+        const packs = writePacks(dir, { files, ...parts });
+        const manifest: Manifest = { build, files, prefetcher: listPrefetcher(page), ...parts, packs };
         writeFileSync(join(dir, MANIFEST_FILE), JSON.stringify(manifest));
       },
     },
@@ -62,6 +64,11 @@ function readProgram(context: Rolldown.PluginContext, bundle: Rolldown.OutputBun
       ],
     })),
   };
+}
+
+function listPrefetcher(page: Program): string[] {
+  const loaded = filesOf(page, [page.entry, moduleId('ui/root/show-lab.tsx')]);
+  return [...filesOf(page, [moduleId('app/site/offline/prefetch.ts')])].filter((file) => !loaded.has(file));
 }
 
 function listParts(files: readonly string[], page: Program, workers: readonly Program[]) {

@@ -1,18 +1,11 @@
 /** Downloads in the background, which wait out a loss of the network and a host's temporary failures. */
-import { isAsset, isInconclusive } from '#hosts/offline/site.ts';
+import { isAsset } from '#hosts/offline/site.ts';
+import { request } from './request.ts';
 
-const TIMEOUT_MS = 120_000;
 const FIRST_RETRY_MS = 2_000;
 const LONGEST_RETRY_MS = 60_000;
 
 const sleep = (ms: number): Promise<void> => new Promise((resolve) => void setTimeout(resolve, ms));
-
-/** Rejects unless the server has either sent the file or said that it has none. */
-export async function request(url: string, cache: RequestCache = 'default'): Promise<Response> {
-  const response = await fetch(url, { cache, priority: 'low', signal: AbortSignal.timeout(TIMEOUT_MS) });
-  if (isInconclusive(response)) throw new Error(`${url} is unavailable for now (${response.status})`);
-  return response;
-}
 
 export async function download(url: string, cache?: RequestCache): Promise<Response> {
   const response = await request(url, cache);

@@ -6,10 +6,9 @@
 import type { Lab } from '#app/lab.ts';
 import { waitUntil } from '#app/screen/wait-until.ts';
 import { coreSubjectStrings } from '#app/site/subjects/strings/core.ts';
-import { BUILD } from '#hosts/build.ts';
-import { MANIFEST_FILE, type Manifest } from '#hosts/offline/site.ts';
+import type { Manifest } from '#hosts/offline/site.ts';
 import { FIXED_LANGUAGE } from '#model/language.ts';
-import { request, retry } from './download.ts';
+import { retry } from './download.ts';
 import { openLastingStorage, openTabStorage, type FileStorage } from './storage.ts';
 import { waitUntilLoaded } from './wait-until-loaded.ts';
 
@@ -31,9 +30,7 @@ export function wantedFiles(
 }
 
 /** Runs for as long as the page is open, unless the site has another version by now. */
-export async function prefetch(lab: Lab, usesServiceWorker: boolean): Promise<void> {
-  const manifest = await retry(fetchManifest);
-  if (manifest === null) return;
+export async function prefetch(lab: Lab, manifest: Manifest, usesServiceWorker: boolean): Promise<void> {
   const urls = manifest.files.map((file) => new URL(file, location.href).href);
   const storage = usesServiceWorker ? await openLastingStorage().catch(openTabStorage) : openTabStorage();
   const kept = new Set<number>();
@@ -62,12 +59,6 @@ export async function prefetch(lab: Lab, usesServiceWorker: boolean): Promise<vo
     }
     await waitUntil(lab.store, (state) => state.plugin !== plugin || state.language !== language);
   }
-}
-
-/** Returns null if the server does not have this build, and rejects if it cannot be reached. */
-async function fetchManifest(): Promise<Manifest | null> {
-  const text = await (await request(MANIFEST_FILE, 'no-cache')).text();
-  return text.includes(`"build":"${BUILD}"`) ? (JSON.parse(text) as Manifest) : null;
 }
 
 /** Waits out a loss of the network. Returns false if a file is gone from the server or the browser's storage is full. */

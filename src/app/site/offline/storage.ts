@@ -1,7 +1,8 @@
 /** Where prefetched files are kept: in the service worker's cache if there can be one, and otherwise for this tab only. */
 import { BUILD } from '#hosts/build.ts';
 import { buildOfPage, cacheNameOf } from '#hosts/offline/site.ts';
-import { download, request, retry } from './download.ts';
+import { download, retry } from './download.ts';
+import { request } from './request.ts';
 
 export interface FileStorage {
   /** What survives the loss of the network. */

@@ -8,7 +8,7 @@ import { closeHistory, historyOf } from '#app/tool-pages/histories/history-store
 import type { OpenedHistory } from '#app/tool-pages/histories/open-history.ts';
 import { joinSentences } from '#base/prose.ts';
 import { ZoomButtons } from '#ui/shared/drawing/ZoomButtons.tsx';
-import { openFile } from '#ui/shared/files.ts';
+import { openFile } from '#ui/shared/file-chooser.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { Diagram, SearchField } from '#ui/shared/tool/Diagram.tsx';
 import tool from '#ui/shared/tool/tool.module.css';

@@ -7,7 +7,7 @@ import { leaderStrings } from '#app/tool-pages/traces/strings/leaders.ts';
 import { closeTrace } from '#app/tool-pages/traces/trace-store.ts';
 import type { ForeignTrace, TraceNote } from '#app/tool-pages/traces/trace.ts';
 import { joinSentences } from '#base/prose.ts';
-import { openFile, openFolder } from '#ui/shared/files.ts';
+import { openFile, openFolder } from '#ui/shared/file-chooser.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { Select } from '#ui/shared/theme/Select.tsx';
 import { Fact, Headline } from '#ui/shared/tool/Headline.tsx';

@@ -8,6 +8,7 @@ import { downloadStrings } from '#ui/root/strings/downloads.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { useLab, useStrings } from '#ui/shared/use-lab.ts';
 import { lazyPart, LazyPart } from '#ui/shared/loading/lazy.tsx';
+import { openInNewTab } from '#ui/shared/new-tab.ts';
 import { isSavedPage } from '#ui/shared/saved-page.ts';
 import { serverStatus } from './recovery.ts';
 
@@ -38,14 +39,18 @@ export function NewTabButton({ problem }: { readonly problem: Problem }) {
   const status = useStore(serverStatus);
   if (!problem.isDownloadError || status === null || status === 'unreachable') return null;
   return (
-    <button type="button" className={controls.button} onClick={() => void openInNewTab(lab)}>
+    <button
+      type="button"
+      className={controls.button}
+      onClick={() => openInNewTab(currentFragment(lab), location.pathname + location.search)}
+    >
       {strings.newTab}
     </button>
   );
 }
 
-async function openInNewTab(lab: Lab): Promise<void> {
+async function currentFragment(lab: Lab): Promise<string> {
   // The address bar lags behind a run that is playing, and omits a very long one.
   const link = lab.store.getState().page === null ? await linkTo(lab).catch(() => null) : null;
-  window.open(link === null ? location.href : `#${link.fragment}`);
+  return link?.fragment ?? location.hash.slice(1);
 }

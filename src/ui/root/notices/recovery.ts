@@ -10,8 +10,8 @@ const CHECK_EVERY_MS = 2_000;
 /** A part that fails again within this time of a retry is not retried, because the network is not the cause. */
 const RETRY_PAUSE_MS = 10_000;
 
-/** Null until the first check after a failure has finished. */
-export const serverStatus = createStore<ServerStatus | null>(() => null);
+/** Null until the first check after a failure has finished. `restored` means that an earlier check found no server. */
+export const serverStatus = createStore<ServerStatus | 'restored' | null>(() => null);
 
 /** Returns a function that stops watching. */
 export function recoverFromFailedDownloads(lab: Lab): () => void {
@@ -20,7 +20,7 @@ export function recoverFromFailedDownloads(lab: Lab): () => void {
   let timer: ReturnType<typeof setTimeout> | undefined;
   const check = async (): Promise<void> => {
     const status = await checkServer(location.pathname);
-    serverStatus.setState(status, true);
+    serverStatus.setState((before) => (before === 'unreachable' && status === 'reachable' ? 'restored' : status), true);
     isChecking = status === 'unreachable';
     if (isChecking) {
       retriedAt = -Infinity;

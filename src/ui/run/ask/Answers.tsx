@@ -30,7 +30,7 @@ function closeCard(lab: Lab): void {
 async function show(lab: Lab, inquiry: Inquiry, answer: Answer): Promise<void> {
   closeCard(lab);
   if (lab.paired === null) return showMe(lab, inquiry, answer);
-  openInNewTab(await witnessLink(inquiry.branch.plugin, answer.witness!, answer.question));
+  openInNewTab(witnessLink(inquiry.branch.plugin, answer.witness!, answer.question));
 }
 
 export function Answers({ inquiry, asked }: { readonly inquiry: Inquiry; readonly asked: Asked }) {

@@ -19,7 +19,7 @@ export interface ContextMenuAreaProps extends ComponentProps<'div'> {
 }
 
 export function ContextMenuArea({ popup, onOpenChange, ...area }: ContextMenuAreaProps) {
-  const { code: Menu, trigger, isWaiting, prepare, open } = useLazyMenu<MenuParts, HTMLDivElement>(loadMenuParts);
+  const { code: Menu, trigger, isWaiting, open } = useLazyMenu<MenuParts, HTMLDivElement>(loadMenuParts);
   // Lifting the finger after a long press looks like a click outside the menu.
   const isFromLongPress = useRef(false);
   useEffect(() => {
@@ -29,14 +29,10 @@ export function ContextMenuArea({ popup, onOpenChange, ...area }: ContextMenuAre
   }, []);
   const openAt = ({ clientX, clientY }: Position): void =>
     open(new PointerEvent('contextmenu', { bubbles: true, cancelable: true, clientX, clientY }));
-  const touchHandlers = useLongPress((position) => {
-    isFromLongPress.current = true;
+  const handlers = useContextRequests((position, isLongPress) => {
+    isFromLongPress.current = isLongPress;
     openAt(position);
   });
-  const onContextMenu = (event: MouseEvent): void => {
-    event.preventDefault();
-    openAt(event);
-  };
   const onClickCapture = (event: MouseEvent): void => {
     if (isWaiting && isFromLongPress.current) event.stopPropagation();
   };
@@ -49,10 +45,8 @@ export function ContextMenuArea({ popup, onOpenChange, ...area }: ContextMenuAre
     <>
       <div
         {...area}
-        {...touchHandlers}
+        {...handlers}
         style={{ WebkitTouchCallout: 'none', cursor: isWaiting ? 'progress' : undefined }}
-        onPointerDown={prepare}
-        onContextMenu={onContextMenu}
         onClickCapture={onClickCapture}
       />
       {Menu !== null && (
@@ -67,21 +61,43 @@ export function ContextMenuArea({ popup, onOpenChange, ...area }: ContextMenuAre
   );
 }
 
-/** Safari on iOS fires no `contextmenu` event for a long press. */
-function useLongPress(onLongPress: (position: Position) => void): ComponentProps<'div'> {
-  const press = useRef<{ readonly at: Position; readonly timer: number }>(undefined);
-  const cancel = (): void => clearTimeout(press.current?.timer);
-  useEffect(() => cancel, []);
+/**
+ * Reports each right click and each long press once. Safari on iOS fires no `contextmenu` event for a long press, so there
+ * is a timer. Android does fire one, before or after that timer.
+ */
+function useContextRequests(onRequest: (position: Position, isLongPress: boolean) => void): ComponentProps<'div'> {
+  const press = useRef<{ readonly at: Position; readonly timer: number; isReported: boolean }>(undefined);
+  const cancel = (): void => {
+    clearTimeout(press.current?.timer);
+    press.current = undefined;
+  };
+  useEffect(() => {
+    // The area misses the end of a touch whose target has left the page.
+    addEventListener('pointerdown', cancel, true);
+    return () => {
+      cancel();
+      removeEventListener('pointerdown', cancel, true);
+    };
+  }, []);
+  const report = (position: Position): void => {
+    if (press.current?.isReported) return;
+    if (press.current) press.current.isReported = true;
+    onRequest(position, press.current !== undefined);
+  };
   const onTouchStart = ({ touches }: TouchEvent): void => {
     cancel();
     if (touches.length !== 1) return;
     const at = { clientX: touches[0]!.clientX, clientY: touches[0]!.clientY };
-    press.current = { at, timer: window.setTimeout(() => onLongPress(at), LONG_PRESS_MS) };
+    press.current = { at, timer: window.setTimeout(() => report(at), LONG_PRESS_MS), isReported: false };
   };
   const onTouchMove = ({ touches }: TouchEvent): void => {
     const { clientX, clientY } = touches[0]!;
     const at = press.current?.at;
     if (at && Math.hypot(clientX - at.clientX, clientY - at.clientY) > LONG_PRESS_TOLERANCE_PX) cancel();
   };
-  return { onTouchStart, onTouchMove, onTouchEnd: cancel, onTouchCancel: cancel };
+  const onContextMenu = (event: MouseEvent): void => {
+    event.preventDefault();
+    report(event);
+  };
+  return { onTouchStart, onTouchMove, onTouchEnd: cancel, onTouchCancel: cancel, onContextMenu };
 }

@@ -2,7 +2,7 @@
 import type { ComponentProps, ReactElement, ReactNode, SyntheticEvent } from 'react';
 import { useLazyMenu } from './use-lazy-menu.ts';
 
-export type ButtonProps = Omit<ComponentProps<'button'>, 'ref' | 'onKeyDown' | 'onFocus' | 'onPointerEnter'>;
+export type ButtonProps = Omit<ComponentProps<'button'>, 'ref' | 'onKeyDown'>;
 
 interface Props<Code> {
   readonly load: () => Promise<Code>;
@@ -13,7 +13,7 @@ interface Props<Code> {
 }
 
 export function LazyMenu<Code extends object>({ load, button, children }: Props<Code>) {
-  const { code, trigger, isWaiting, prepare, open } = useLazyMenu<Code, HTMLButtonElement>(load);
+  const { code, trigger, isWaiting, open } = useLazyMenu<Code, HTMLButtonElement>(load);
   if (code !== null) return children(code, <button type="button" {...button} ref={trigger} />);
   const openWith = (original: SyntheticEvent, copy: Event): void => {
     original.preventDefault();
@@ -35,8 +35,6 @@ export function LazyMenu<Code extends object>({ load, button, children }: Props<
       aria-expanded={false}
       aria-busy={isWaiting || undefined}
       {...button}
-      onPointerEnter={prepare}
-      onFocus={prepare}
       onClick={onClick}
       onKeyDown={onKeyDown}
     />

@@ -1,6 +1,7 @@
 /**
  * Loads a menu's code when the menu is first used. The event that asked for the menu is held back, and is dispatched to
  * Base UI's trigger once that exists. Base UI then opens the menu as it would have done for the original event.
+ * Pointing at a menu must not start the import, because many browsers never repeat an import that has failed.
  */
 import { useEffect, useRef, useState, type RefObject } from 'react';
 import { flushSync } from 'react-dom';
@@ -12,8 +13,6 @@ interface LazyMenu<Code, Trigger> {
   /** Attach this to Base UI's trigger. */
   readonly trigger: RefObject<Trigger | null>;
   readonly isWaiting: boolean;
-  /** Starts the download, because the user may be about to open the menu. */
-  readonly prepare: () => void;
   /** `event` must be a new event, which has not been dispatched. */
   readonly open: (event: Event) => void;
 }
@@ -25,15 +24,9 @@ export function useLazyMenu<Code extends object, Trigger extends HTMLElement>(
   const [loaded, setLoaded] = useState<{ readonly code: Code } | null>(null);
   const [isWaiting, setWaiting] = useState(false);
   const trigger = useRef<Trigger>(null);
-  const download = useRef<Promise<Code>>(undefined);
   const request = useRef<AbortController>(undefined);
   useEffect(() => () => request.current?.abort(), []);
 
-  const startDownload = (): Promise<Code> => {
-    download.current ??= load();
-    download.current.catch(() => (download.current = undefined));
-    return download.current;
-  };
   const open = async (event: Event): Promise<void> => {
     request.current?.abort();
     const own = abortWhenUserMovesOn();
@@ -41,7 +34,7 @@ export function useLazyMenu<Code extends object, Trigger extends HTMLElement>(
     own.signal.addEventListener('abort', () => setWaiting(false));
     setWaiting(true);
     try {
-      const code = await startDownload();
+      const code = await load();
       if (own.signal.aborted) return;
       own.abort();
       flushSync(() => setLoaded({ code }));
@@ -56,7 +49,6 @@ export function useLazyMenu<Code extends object, Trigger extends HTMLElement>(
     code: loaded?.code ?? null,
     trigger,
     isWaiting,
-    prepare: () => void startDownload(),
     open: (event) => void open(event),
   };
 }

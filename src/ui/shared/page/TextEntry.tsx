@@ -2,7 +2,7 @@
 import { FileUp } from 'lucide-react';
 import { useEffect, useId, useRef, useState } from 'react';
 import { spaceAfter } from '#base/prose.ts';
-import { openFile } from '#ui/shared/files.ts';
+import { openFile } from '#ui/shared/file-chooser.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { useLab } from '#ui/shared/use-lab.ts';
 import { Card } from './Card.tsx';

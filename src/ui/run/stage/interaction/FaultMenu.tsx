@@ -19,8 +19,9 @@ export function FaultMenu({ target, onOpenChange, ...area }: Props) {
   const lab = useLab();
   const resume = useRef<() => void>(undefined);
   const changeOpen = (isOpen: boolean): void => {
-    if (isOpen) resume.current = lab.screen.suspend();
-    else resume.current?.();
+    const release = resume.current;
+    resume.current = isOpen ? lab.screen.suspend() : undefined;
+    release?.();
     onOpenChange(isOpen);
   };
   return (
