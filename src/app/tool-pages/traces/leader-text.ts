@@ -86,8 +86,11 @@ export function tellLeadership(execution: Execution, leadership: Leadership, lan
   const context = { execution, leadership, strings };
   const { system, otherSystems, servers, statements } = leadership;
   const hasLeader = statements.some(({ kind }) => kind === 'reported' || kind === 'earlier-leader');
+  // A follower may have joined a leader that was elected earlier, so not every listed leader counts.
+  const isMinimum =
+    statements.filter(({ kind }) => kind === 'reported' || kind === 'elected').length > leadership.elections;
   const elections =
-    leadership.elections === 0 && hasLeader ? strings.noElection : strings.elections(leadership.elections);
+    leadership.elections === 0 && hasLeader ? strings.noElection : strings.elections(leadership.elections, isMinimum);
   const findings = tellFindings(context);
   return {
     headline: joinSentences([elections, ...findings]),
@@ -135,7 +138,10 @@ function tellStatement(context: Context, one: LeaderStatement): string {
   if (one.kind === 'step-down' || one.kind === 'exit') return strings.stepDown(tellCause(context, one));
   const term = one.term === null ? null : strings.term(leadership.system, one.term);
   if (one.kind === 'same-term') return strings.sameTerm(term!);
-  if (one.kind === 'reported') return strings.reported(writer, one.leader, term);
+  if (one.kind === 'reported') {
+    const isNumber = leadership.system === 'zookeeper' && /^\d+$/.test(one.leader ?? '');
+    return strings.reported(writer, isNumber ? strings.server(one.leader!) : one.leader, term);
+  }
   if (one.kind === 'earlier-leader') return strings.earlierLeader(one.leader!, term);
   return one.kind === 'elected' ? strings.elected(one.leader!, term) : strings.noQuorum(one.leader!);
 }
@@ -186,7 +192,7 @@ function tellFindings(context: Context): readonly string[] {
     spans.toSorted((a, b) => lengthOf(b) - lengthOf(a))[0];
   const gaps = statements.filter((one) => one.kind === 'gap');
   const longest = longestOf(gaps);
-  const widest = longestOf(gaps.map((gap) => widestSpan(gap) ?? gap));
+  const widest = longestOf(gaps.map((gap) => ({ gap, ...(widestSpan(gap) ?? gap) })));
   const serverGaps = statements.filter((one) => one.kind === 'server-gap');
   const alone = longestOf(serverGaps.map((gap) => ({ gap, event: gap.lastLine ?? gap.event, to: gap.to })));
   const stepDown = statements.findLast(({ kind }) => kind === 'step-down');
@@ -196,9 +202,14 @@ function tellFindings(context: Context): readonly string[] {
   const sentences = exits.map((one) => strings.stepDown(tellCause(context, one)));
   const isTooShort = widest?.to != null && tellMinimum(context, widest) === null;
   if (longest !== undefined && !isTooShort) {
-    const isBounded = lengthOf(widest) > lengthOf(longest) && !gaps.some(({ isMinimum }) => isMinimum);
-    const most = isBounded ? tellDuration(context, widest!) : null;
-    sentences.push(strings.longest(strings.range(tellMinimum(context, longest), most), widest!.to === null));
+    const least = tellMinimum(context, longest);
+    const most = lengthOf(widest) > lengthOf(longest) ? tellDuration(context, widest!) : least;
+    // One gap without an upper limit may have been the longest of all.
+    const isBounded = widest!.gap === longest && gaps.every((gap) => widestSpan(gap) !== null);
+    if (isBounded || least !== null || most === null)
+      sentences.push(strings.longest(strings.range(least, isBounded ? most : null), longest.to === null));
+    if (!isBounded && most !== least)
+      sentences.push(strings.widest(formatEventTime(execution, widest!.gap.event), most!));
   }
   const isUnmeasured = serverGaps.every((gap) => gap.isMinimum && tellMinimum(context, gap) === null);
   if (longest === undefined && serverGaps.length > 1 && isUnmeasured)

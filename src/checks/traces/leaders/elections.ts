@@ -4,6 +4,7 @@ import type { FirstChange } from './first-changes.ts';
 import type { Members } from './members.ts';
 import { isCampaign } from './reports.ts';
 import { endsLeading, msBetween, type ReportedLog, type Tenure } from './roles.ts';
+import { readVotes } from './votes.ts';
 
 export interface Leader {
   readonly election: Election;
@@ -14,7 +15,11 @@ export interface Leader {
   /** Null if its own log does not show its election. */
   readonly tenure: Tenure | null;
   readonly end: Departure | null;
+  /** Whether a follower's log shows the votes that elected it. */
+  readonly hasVotes?: boolean;
 }
+
+type Reported = Pick<Leader, 'election' | 'hasVotes'>;
 
 /** How far apart a leader and its followers may log the same election. */
 const SAME_ELECTION_MS = 5_000;
@@ -40,8 +45,8 @@ export function findLeaders(
     const isEnd = change !== undefined && change.event > from && (change.hadLed || change.cause !== 'stepped-down');
     return { election, from, lane, tenure: null, end: isEnd ? change : null };
   };
-  const reported = log.system === 'zookeeper' ? findUnnamed(log, tenures) : findNamed(log, tenures, ids);
-  const all = [...own, ...reported.map((election) => infer(election, election.event))];
+  const reported = log.system === 'zookeeper' ? findFollowed(log, tenures, ids) : findNamed(log, tenures, ids);
+  const all = [...own, ...reported.map((one) => ({ ...one, ...infer(one.election, one.election.event) }))];
   const terms = new Set(all.map(({ election }) => election.term));
   const key = terms.size === all.length && !terms.has(null) ? 'term' : 'event';
   const sorted = all.toSorted((a, b) => a.election[key]! - b.election[key]!);
@@ -75,14 +80,15 @@ function findEarlier({ reports, events, lanes }: ReportedLog, ids: Members['ids'
 }
 
 /** Whether the logs show that this leader is new, rather than one that a server has joined or rejoined. */
-export function isNewLeader({ election }: Leader, previous: Leader | undefined): boolean {
+export function isNewLeader({ election, hasVotes }: Leader, previous: Leader | undefined): boolean {
+  if (hasVotes) return true;
   if (election.kind !== 'reported' || previous === undefined) return election.kind === 'elected';
   const { term, leader } = previous.election;
   if (term !== null && election.term !== null) return term !== election.term;
   return leader !== null && election.leader !== null && leader !== election.leader;
 }
 
-function findNamed(log: ReportedLog, tenures: readonly Tenure[], ids: Members['ids']): readonly Election[] {
+function findNamed(log: ReportedLog, tenures: readonly Tenure[], ids: Members['ids']): readonly Reported[] {
   const { lanes, events, reports, clock } = log;
   const leading = tenures.filter(({ role }) => role === 'leader');
   // A server's own account of a term comes first: etcd 3.2 can name a leader that was only a candidate.
@@ -96,7 +102,7 @@ function findNamed(log: ReportedLog, tenures: readonly Tenure[], ids: Members['i
   // The address that a new follower logs can be out of date, and counts only if the servers' own addresses are known.
   const usesAddresses =
     !reports.some((one) => one?.kind === 'names-leader') && reports.some((one) => one?.self !== undefined);
-  const found: Election[] = [];
+  const found: Reported[] = [];
   let latest = '';
   for (const [event, report] of reports.entries()) {
     latest = wins.get(event) ?? latest;
@@ -112,19 +118,22 @@ function findNamed(log: ReportedLog, tenures: readonly Tenure[], ids: Members['i
     if (report.hasLed && events[event]!.title.includes('| raft: ')) continue;
     if (report.term !== null) known.add(key);
     latest = key;
-    found.push({ kind: 'reported', event, leader, term: report.term });
+    found.push({ election: { kind: 'reported', event, leader, term: report.term } });
   }
   return found;
 }
 
 /** A ZooKeeper follower shows that there is a leader, even if that leader's log is missing. */
-function findUnnamed(log: ReportedLog, tenures: readonly Tenure[]): readonly Election[] {
+function findFollowed(log: ReportedLog, tenures: readonly Tenure[], ids: Members['ids']): readonly Reported[] {
   const leading = tenures.filter(({ role }) => role === 'leader');
-  const found: Election[] = [];
+  const found: Reported[] = [];
   let next = 0;
   let explainedUntil = -1;
   /** The servers that have followed the latest leader. */
   const followers = new Map<number, Tenure>();
+  const campaigns = new Map(
+    tenures.flatMap((one) => (one.role === 'looking' && one.end ? [[one.end.event, one]] : [])),
+  );
   for (const tenure of tenures) {
     const { lane, role, from, term, synced } = tenure;
     if (role !== 'follower' || (log.phases === 'all' && synced === null)) continue;
@@ -137,7 +146,11 @@ function findUnnamed(log: ReportedLog, tenures: readonly Tenure[]): readonly Ele
     followers.set(lane, tenure);
     const isNearElection = next > 0 && msBetween(log, leading[next - 1]!.from, from) < SAME_ELECTION_MS;
     if (from <= explainedUntil || isNearElection || joinsOthers || joinsLate || log.clock === undefined) continue;
-    found.push({ kind: 'reported', event: from, leader: null, term });
+    const campaign = campaigns.get(from);
+    const self = [...ids.keys()].filter((id) => ids.get(id) === lane);
+    const votes = campaign === undefined ? null : readVotes(log, campaign, self);
+    const leader = votes && (log.lanes[ids.get(votes.leader) ?? -1] ?? votes.leader);
+    found.push({ election: { kind: 'reported', event: from, leader, term }, hasVotes: votes?.isNew === true });
   }
   return found;
 }

@@ -52,7 +52,7 @@ export function findLeadership(execution: Execution, unassigned: string | null):
     showsCluster ? findGaps(cluster, leader, leaders[index]).map((gap) => addSilence(cluster, gap, leader)) : [],
   );
   const elections = leaders.filter(
-    // ZooKeeper's followers do not name their leader, but it is a new one if a majority had none.
+    // A ZooKeeper follower's log may not name its leader, but it is a new one if a majority had none.
     (one, index) => isNewLeader(one, leaders[index - 1]) || (one.election.leader === null && gaps[index]!.length > 0),
   ).length;
   const summary = { system, otherSystems, servers, elections };

@@ -25,11 +25,13 @@ const en = {
     if (least === null) return most === null ? 'an unknown time' : `up to ${most}`;
     return most === null || most === least ? `${least} or more` : `between ${least} and ${most}`;
   },
-  elections: (count: number) =>
-    `The logs show ${count === 0 ? 'no successful election' : groupedQuantity(count, 'election')}.`,
+  server: (id: string) => `server ${id}`,
+  elections: (count: number, isMinimum: boolean) =>
+    `The logs show ${isMinimum ? 'at least ' : ''}${count === 0 ? 'no successful election' : groupedQuantity(count, 'election')}.`,
   noElection: 'The logs show a leader, but not its election.',
   longest: (range: string, isOpen: boolean) =>
     `The longest period without a known leader lasted ${range}${isOpen ? ', until the logs end' : ''}.`,
+  widest: (time: string, most: string) => `The gap noticed at ${time} may have lasted up to ${most}.`,
   earlierLeader: (leader: string, term: string | null) =>
     `${leader} had been leader${term === null ? '' : ` in ${term}`}.`,
   elected: (leader: string, term: string | null) => `${leader} became leader${term === null ? '' : ` in ${term}`}.`,

@@ -22,9 +22,11 @@ export const table = translate<typeof leaderStrings>('logLeaders', {
     if (least === null) return most === null ? '时间不详' : zh`至多 ${most}`;
     return most === null || most === least ? zh`${least} 或更久` : zh`${least} 到 ${most}`;
   },
-  elections: (count) => zh`日志中有 ${count} 次成功的选举。`,
+  server: (id) => zh`节点 ${id}`,
+  elections: (count, isMinimum) => zh`日志中${isMinimum ? '至少' : ''}有 ${count} 次成功的选举。`,
   noElection: '日志中有 Leader，但没有它当选的记录。',
   longest: (range, isOpen) => zh`没有已知 Leader 的最长时段持续 ${range}${isOpen ? '，直到日志结束' : ''}。`,
+  widest: (time, most) => zh`${time} 发现的无 Leader 时段最长可能持续了 ${most}。`,
   earlierLeader: (leader, term) => zh`此前的 Leader 是 ${leader}${term === null ? '' : `（${term}）`}。`,
   elected: (leader, term) => zh`${leader} 当选 Leader${term === null ? '' : `（${term}）`}。`,
   noQuorum: (leader) => zh`${leader} 当选，但日志中没有多数派与它完成同步的记录。`,
