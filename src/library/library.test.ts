@@ -201,3 +201,20 @@ describe('bad input gets a one-line message', () => {
     else expect(text).toMatch(message);
   });
 });
+
+describe('a setting that is not in force', { tags: 'slow' }, () => {
+  const stored = <T>(value: T): T => JSON.parse(JSON.stringify(value));
+
+  test('gets the same warning from run and from replaying its trace or link', async () => {
+    const { trace, warnings } = run('zookeeper-lock', { settings: { sessionTimeout: 30_000 }, events: 3 });
+    expect(warnings).toEqual([expect.stringContaining('the run uses 4 s')]);
+    for (const saved of [stored(trace), await link(trace)]) expect((await replay(saved)).warnings).toEqual(warnings);
+  });
+
+  test('gets no warning if a random test chose it', async () => {
+    const { trace } = run('zookeeper-lock', { settings: { sessionTimeout: 30_000 }, events: 3 });
+    const found = { ...trace, hasRandomSettings: true };
+    for (const saved of [found, await link(found), (await replay(found)).trace])
+      expect((await replay(saved)).warnings).toBeUndefined();
+  });
+});
