@@ -8,6 +8,9 @@ import { conclusionsOf, readingOf } from '#app/narration/rounds/stops.ts';
 import { finaleAt } from '#app/play/stepping/experiments.ts';
 import { isNews } from '#app/play/stepping/headlines.ts';
 import { countWrites } from '#app/play/stepping/traffic.ts';
+import { sum } from '#base/numbers.ts';
+import { Rng } from '#base/rng.ts';
+import { items } from '#base/sequence.ts';
 import multiPaxos from '#protocols/multi-paxos/index.ts';
 import raft from '#protocols/raft/index.ts';
 import ring from '#protocols/ring/index.ts';
@@ -174,4 +177,24 @@ test('blocking after a lost decision leads, although every transaction commits',
     'Traffic',
   );
   expect(headline).toBe('n2, n3 and n4 were blocked while n1 was down. The transaction has since committed.');
+});
+
+test.each([1, 2, 3, 4, 5, 6])('with seed %i, several outages are counted, added up and compared', async (seed) => {
+  const rng = new Rng(seed);
+  // Each of these stops all writes, for much longer than the traffic's pause between two of them.
+  const faults = ['Isolate c1', 'pause n1, pause n2, pause n3', 'crash n1, crash n2'];
+  const count = 2 + (seed % 2);
+  const steps = Array.from({ length: count }, () => `${faults[rng.below(3)]}, ${700 + rng.below(900)}ms, Heal, 1500ms`);
+  const { headline, facts, end } = await underTraffic('raft', `400ms, ${steps.join(', ')}`);
+  const successes = items(end.branch.histories[end.cursor]!.operations)
+    .filter(({ command, returned }) => (command as { op: string }).op === 'put' && returned?.outcome === 'ok')
+    .map(({ returned }) => returned!.at)
+    .slice(1);
+  const gaps = successes.flatMap((at, index) =>
+    at - (successes[index - 1] ?? at) > 600 ? at - successes[index - 1]! : [],
+  );
+  expect(gaps).toHaveLength(count);
+  expect([headline, ...facts].join(' ')).toContain(
+    `c1’s writes had ${count} outages, of ${sum(gaps)} ms in total. The longest lasted ${Math.max(...gaps)} ms.`,
+  );
 });

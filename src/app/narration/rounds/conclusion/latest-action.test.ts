@@ -1,10 +1,15 @@
 /** @module-tag slow */
 import { expect, test } from 'vitest';
+import { conclusionsOf, readingOf } from '#app/narration/rounds/stops.ts';
+import { finaleAt } from '#app/play/stepping/experiments.ts';
 import type { Conclusion } from '#model/conclusion.ts';
 import { parse, parsePlan } from '#model/text.ts';
+import raft from '#protocols/raft/index.ts';
+import zab from '#protocols/zab/index.ts';
 import { finaleOf } from '#testing/clicks/experiments.ts';
 import { FIRST_SCENARIOS, playStory, STORIES } from '#testing/clicks/inspect.ts';
 import { act } from '#testing/clicks/visit.ts';
+import { ALL_ROUNDS, runExperiment } from '#testing/experiment.ts';
 
 /** Takes each action at the conclusion of the one before it, starting from the subject's first story. */
 async function concludeAfter(protocol: string, actions: string, story?: string): Promise<Conclusion> {
@@ -100,4 +105,27 @@ test('after a repair, Paxos says who has learned the value', async () => {
   for (const line of ['request c1>n4 propose cake', 'heal'])
     leg = act(leg, finaleOf(leg).conclusion.event, [parse(line)]);
   expect(finaleOf(leg).conclusion.text).toBe('Yes. n1 and n2 have now learned that tea is chosen.');
+});
+
+const STRANDED_WRITE = 'client c2 at n3; partition n3,c2 | n1,n2,c1; request c2>n3 put x 2';
+const RECONNECT = 'mend n1-n3,n2-n3';
+
+test.each([
+  ['raft', `${STRANDED_WRITE}; ${RECONNECT}`],
+  ['raft', `${STRANDED_WRITE}; request c1>n2 put x 3; ${RECONNECT}`],
+  ['zab', `${STRANDED_WRITE}; request c1>n2 put x 3; ${RECONNECT}`],
+])('in %s, the write that the repair discarded leads after “%s”, but only once', async (protocol, actions) => {
+  const conclude = async (lines: string) => {
+    // The write must reach the old leader before it notices that it is cut off.
+    const lab = await runExperiment(protocol === 'raft' ? raft : zab, [
+      ALL_ROUNDS,
+      ...lines.split('; ').flatMap((line, index) => (index < 2 ? [line] : [line, ALL_ROUNDS])),
+    ]);
+    const { branch, cursor } = lab.store.getState();
+    lab.dispose();
+    const conclusions = await conclusionsOf(await readingOf(branch, 'en'));
+    return finaleAt(conclusions, branch, cursor, { name: '', text: '' }, 'en').conclusion.text;
+  };
+  expect(await conclude(actions)).toMatch(/^x = 2 is lost: n3 was cut off/);
+  expect(await conclude(`${actions}; crash n3`)).not.toContain('x = 2');
 });

@@ -9,17 +9,20 @@ import { groupBy } from '#base/maps.ts';
 import { joinSentences } from '#base/prose.ts';
 import { stopsRequests } from '#model/clients.ts';
 import { WIDEST_HEADLINE, type EndOfRun, type Statement } from '#model/conclusion.ts';
-import type { NodeId } from '#model/protocol.ts';
+import type { NodeId, OpId } from '#model/protocol.ts';
 import { isLinkOpen } from '#model/reach.ts';
 import { serverStatusStrings } from '#model/strings/en-server-status.ts';
 import type { Moment, World } from '#model/world.ts';
 import type { Findings } from './answers.ts';
+import type { Account } from './writes.ts';
 
 /** What is remembered of the previous conclusion. */
 export interface Earlier {
   readonly world: World;
   /** The sentences that are no longer news. */
   readonly texts: ReadonlySet<string>;
+  /** The writes that were undecided, or lost but still stored somewhere. */
+  readonly unsettled: ReadonlySet<OpId>;
 }
 
 type Status = keyof (typeof serverStatusStrings)['en'];
@@ -83,9 +86,41 @@ export function passingLosses({ operations }: EndOfRun, statements: readonly Sta
   );
 }
 
-export function remember(end: EndOfRun, statements: readonly Statement[]): Earlier {
+const isUnsettled = ({ write: { fate, servers } }: Account): boolean =>
+  fate === 'open' || (fate === 'lost' && servers.length > 0);
+
+export function remember({ end, statements, accounts }: Findings): Earlier {
   const old = statements.filter(({ rank }) => rank !== 'loss' && rank !== 'detail');
-  return { world: end.world, texts: new Set([...old, ...passingLosses(end, statements)].map(({ text }) => text)) };
+  return {
+    world: end.world,
+    texts: new Set([...old, ...passingLosses(end, statements)].map(({ text }) => text)),
+    unsettled: new Set(accounts.filter(isUnsettled).map(({ write }) => write.op)),
+  };
+}
+
+/**
+ * The statements about the unacknowledged writes that the latest fault or repair has discarded or committed. They are news,
+ * however long ago the client gave up. `recall` examines the run at an earlier event.
+ */
+export function settledByAction(
+  { end, accounts, statements }: Findings,
+  recall: (seq: number) => Earlier,
+): readonly Statement[] {
+  const settled = accounts.filter(
+    (one) => one.write.told === 'unknown' && !isUnsettled(one) && !end.background.has(one.write.op),
+  );
+  if (settled.length === 0 || end.action.length === 0 || end.action.at(-1)!.choice?.type === 'request') return [];
+  const { unsettled } = recall(end.action[0]!.world.seq - 1);
+  const ops = settled.map(({ write }) => write.op).filter((op) => unsettled.has(op));
+  return statements.filter(
+    ({ kind, about = [] }) => (kind === 'lost' || kind === 'succeeded') && about.some((op) => ops.includes(op)),
+  );
+}
+
+export function promoteWrites(statements: readonly Statement[], news: readonly Statement[]): readonly Statement[] {
+  return statements.map((one) =>
+    one.rank === 'state' && news.includes(one) ? { ...one, rank: one.kind === 'lost' ? 'loss' : 'result' } : one,
+  );
 }
 
 /** After a request, only a loss can be old news. A new request may have failed in the same words as an earlier one. */

@@ -118,7 +118,10 @@ const en = {
     counts.length === 1
       ? `${total === 1 ? 'The one write' : `${total === 2 ? 'Both' : `All ${total}`} writes`} in the traffic ${OUTCOMES[counts[0]![0]]}.`
       : `Of ${total} writes in the traffic, ${joinList(counts.map(([outcome, count]) => `${count} ${OUTCOMES[outcome]}`))}.`,
-  resumed: (client: NodeId, millis: number) => `${client}’s writes were held up for ${millis} ms.`,
+  resumed: (client: NodeId, outages: number, total: number, longest: number) =>
+    outages === 1
+      ? `${client}’s writes were held up for ${total} ms.`
+      : `${client}’s writes had ${outages} outages, of ${total} ms in total. The longest lasted ${longest} ms.`,
   notResumed: (client: NodeId) => `${client}’s writes stopped succeeding.`,
   inFlight: (writes: Writes, to: NodeId) => `${writesDo(writes)} still open, because the request can still reach ${to}`,
   mayBeRetried: (writes: Writes) => `${writesDo(writes)} still open, and may be sent again`,
