@@ -61,3 +61,15 @@ test.each([
   const moodAt = (seq: number) => (panelsOf(branch, seq, 'en')[0] as LockPanel).summary.mood;
   expect([moodAt(failedAt - 1), moodAt(failedAt)]).toEqual(['good', mood]);
 });
+
+test.each([
+  ['redlock', 'two-of-five', 'c1 holds x, but only 2 of 5 masters would refuse it to another client.'],
+  ['redlock', 'default-restart', 'but only 2 of 5 masters would refuse it to another client.'],
+])('the summary of %s/%s says what has failed, and not that the lock is granted', (service, id, failure) => {
+  const plugin = LOADED.find(({ protocol }) => protocol.name === service)!;
+  const branch = playToEnd(plugin, presetOf(plugin, id));
+  const failedAt = branch.checkStates.findIndex(({ violated, excused }) => violated.length + excused.length > 0);
+  const { text } = (panelsOf(branch, failedAt, 'en')[0] as LockPanel).summary;
+  expect(text).toContain(failure);
+  expect(text).not.toContain('granted');
+});

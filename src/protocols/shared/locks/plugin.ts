@@ -81,8 +81,15 @@ export function lockPlugin<T extends ServiceTypes, O, W extends Pick<ProtocolStr
   const logProperties =
     log === undefined ? [] : propertiesOfGroup(log.checker, logProjection, (seen: LockObserved) => seen.log);
   const observer = lockObserver(checker, protocol.settings, log);
+  const allStrings = inEachLanguage((language) => withDefaultStrings(strings[language], rules, log, language));
   const views = inEachLanguage((language) =>
-    lockView(view(strings[language]), checker, log?.view(language), lockStrings[language]),
+    lockView(
+      view(strings[language]),
+      checker,
+      log?.view(language),
+      lockStrings[language],
+      allStrings[language].properties,
+    ),
   );
   return definePlugin({
     guarantee: () => 'linearizable',
@@ -117,7 +124,7 @@ export function lockPlugin<T extends ServiceTypes, O, W extends Pick<ProtocolStr
     timers: [...(log?.checker.timers ?? []), ...own.timers, ...CYCLE_TIMERS],
     search: lockSearch(protocol.name, checker, search, log),
     report: (record) => lockReport(record as LockRecord, report),
-    strings: inEachLanguage((language) => withDefaultStrings(strings[language], rules, log, language)),
+    strings: allStrings,
     views,
     async stageView() {
       const { lockStageView } = await import('./view/stage.ts');

@@ -77,6 +77,8 @@ export const englishPicture = {
     overwrote: ({ client, token }: AccessRecord, victims: readonly NodeId[], erased: number | null) =>
       `${client}’s write${withToken(token)} overwrote ` +
       (victims.length === 1 ? `${victims[0]}’s update${withToken(erased)}.` : `the updates of ${list(victims)}.`),
+    failed: (at: Millis, sentence: string) => `At ${time(at)}: ${sentence}`,
+    wrongResult: 'A client got a result that violates the consistency guarantee.',
     down: (clients: readonly NodeId[]) => `Down: ${list(clients)}.`,
     waiting: (clients: readonly NodeId[]) => `Waiting: ${list(clients)}.`,
     other: (lock: string, clients: readonly NodeId[]) => `The lock ${lock} is granted to ${list(clients)}.`,

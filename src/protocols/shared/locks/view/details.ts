@@ -168,15 +168,15 @@ export function limitsOf({ checker, observed, properties, strings: { limits: str
     if (kinds.length === 0) return [];
     return [
       kinds.length === DISTURBANCES.length
-        ? strings.anyFault(properties[property].title)
-        : strings.after(properties[property].title, kinds),
+        ? strings.anyFault(properties[property]!.title)
+        : strings.after(properties[property]!.title, kinds),
     ];
   });
-  const never = checker.without.map((property) => strings.never(properties[property].title));
+  const never = checker.without.map((property) => strings.never(properties[property]!.title));
   return {
     title: strings.title,
     met: observed.unpromised.map(({ property, at, because }) =>
-      statement('warn', strings.met(properties[property].title, at, because)),
+      statement('warn', strings.met(properties[property]!.title, at, because)),
     ),
     all: [...conditional, ...never].map((text) => statement('muted', text)),
   };

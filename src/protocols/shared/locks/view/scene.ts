@@ -1,5 +1,6 @@
 /** The input shared by all parts of the lock chart, with helpers to query it. */
 import type { Millis, NodeId } from '#model/protocol.ts';
+import type { ProtocolStrings } from '#model/protocol-strings.ts';
 import type { PropertyFailure } from '#model/view.ts';
 import type { BeliefSpan } from '#protocols/shared/locks/verify/beliefs.ts';
 import { isInForce, type AccessRecord, type GrantRecord } from '#protocols/shared/locks/verify/ledger.ts';
@@ -8,7 +9,6 @@ import { dueOf, type LockMoment } from '#protocols/shared/locks/verify/records.t
 import { lockServers, resourceOf } from '#protocols/shared/locks/node/cluster.ts';
 import { protectionOf } from '#protocols/shared/locks/node/settings.ts';
 import type { PictureStrings } from '#protocols/shared/locks/strings/en-picture.ts';
-import type { LockStrings } from '#protocols/shared/locks/strings/en.ts';
 import { writerOf } from '#protocols/shared/locks/strings/list.ts';
 import type { ServiceView } from './service-view.ts';
 
@@ -18,7 +18,8 @@ export interface Scene {
   readonly failures: readonly PropertyFailure[];
   readonly service: ServiceView;
   readonly checker: ServiceChecker;
-  readonly properties: LockStrings['properties'];
+  /** The shared properties and the service's own. */
+  readonly properties: ProtocolStrings['properties'];
   readonly strings: PictureStrings;
 }
 

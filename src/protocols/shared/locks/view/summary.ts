@@ -85,23 +85,33 @@ function ofLock(scene: Scene, lock: string): Statement {
   const atRisk = beliefs.some(({ doubt, client }) => doubt || moment.world.nodes[client]!.status === 'paused');
   const isWrong = twice || ungranted.some(({ doubt }) => !doubt);
   const mood = isWrong ? 'bad' : atRisk || down.length > 0 ? 'warn' : beliefs.length > 0 ? 'good' : 'plain';
+  const failed = isWrong ? null : ofFailure(scene, lock, beliefs);
   const [head, next] = observed.ledger.queue.filter((place) => place.lock === lock);
   const who =
     mood === 'good' && next !== undefined && head!.id === only?.id
       ? strings.first(only.client, lock)
       : strings.sentence(ofClients(scene, lock, ungranted.length === 0 ? beliefs : ungranted), ofService);
+  // The state of a paused or unsure holder matters more than a failure that the settings permit.
+  const lead = failed !== null && (mood === 'good' || failed.mood === 'bad') ? failed : statement(mood, who);
   return statement(
-    mood === 'good' ? moodOfHolding(scene, lock, beliefs) : mood,
-    joinSentences([who, ...(down.length === 0 ? [] : [strings.down(down)]), ...waiting, ...woken(scene, lock)]),
+    lead.mood,
+    joinSentences([lead.text, ...(down.length === 0 ? [] : [strings.down(down)]), ...waiting, ...woken(scene, lock)]),
   );
 }
 
 /** A lock that looks healthy is not, if a property has failed while its present holders have had it. */
-function moodOfHolding({ failures }: Scene, lock: string, beliefs: readonly BeliefSpan[]): Severity {
+function ofFailure(
+  { failures, properties, strings }: Scene,
+  lock: string,
+  beliefs: readonly BeliefSpan[],
+): Statement | null {
   const failure = failures.find(
     ({ at, params }) => (params['lock'] ?? lock) === lock && beliefs.some(({ from }) => from <= at),
   );
-  return failure === undefined ? 'good' : failure.isViolation ? 'bad' : 'warn';
+  if (failure === undefined) return null;
+  const { property, params, at, isViolation } = failure;
+  const text = properties[property]?.violation(params) ?? strings.summary.wrongResult;
+  return statement(isViolation ? 'bad' : 'warn', strings.summary.failed(at, text));
 }
 
 /** The stage shows each server's own copy, which may not have the release yet. */

@@ -9,6 +9,7 @@ import type { LockStrings } from '#protocols/shared/locks/strings/en.ts';
 import { messageViews } from './messages.ts';
 import { nodeView } from './nodes.ts';
 import { lockPanel } from './panels.ts';
+import type { Scene } from './scene.ts';
 import type { ServiceView } from './service-view.ts';
 
 type Types = ServiceTypes;
@@ -17,7 +18,8 @@ export function lockView(
   service: ServiceView,
   checker: ServiceChecker,
   log: GroupView<unknown, unknown, unknown, unknown> | undefined,
-  { view: strings, properties }: LockStrings,
+  { view: strings }: LockStrings,
+  properties: Scene['properties'],
 ): View<StateOf<Types>, MessageOf<Types>, DiskOf<Types>, LockObserved> {
   const ownMessage = messageViews(service, strings);
   const usual = Object.entries(strings.legend).map(([mark, text]) => ({ mark: mark as LegendMark, text }));

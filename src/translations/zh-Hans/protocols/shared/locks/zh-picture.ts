@@ -60,6 +60,8 @@ export const chinesePicture = {
       zh`${serviceName(keeper)} 拒绝了 ${client} 的${ACCESSES[kind]}：${whyRefused(client, token, refusal)}。`,
     overwrote: ({ client, token }, victims, erased) =>
       zh`${client} 的写入${withToken(token)}覆盖了 ${list(victims)} 的更新${withToken(victims.length === 1 ? erased : null)}。`,
+    failed: (at, sentence) => zh`${time(at)} 时：${sentence}`,
+    wrongResult: '客户端得到的结果违反了一致性保证。',
     down: (clients) => `已宕机：${list(clients)}。`,
     waiting: (clients) => `等待中：${list(clients)}。`,
     other: (lock, clients) => zh`锁 ${lock} 已授予 ${list(clients)}。`,
