@@ -1,10 +1,14 @@
 /** What the file store has done since the user's latest action. */
 import { ranked, type EndOfRun, type Statement } from '#model/conclusion.ts';
 import type { Language } from '#model/language.ts';
+import type { NodeId } from '#model/protocol.ts';
 import type { FileStoreNotes } from '#protocols/file-store/node/notes.ts';
 import { fileStoreStoryStrings } from '#protocols/file-store/strings/en-story.ts';
+import type { FileMoment } from '#protocols/file-store/verify/health.ts';
+import type { Observed } from '#protocols/file-store/verify/observer.ts';
 import { latestRequest, nameAction } from '#protocols/shared/kit/story/latest-action.ts';
 import { notesIn } from '#protocols/shared/kit/story/notes.ts';
+import { replacedCopies } from './rebuilt.ts';
 
 function notesSince<K extends keyof FileStoreNotes>({ moments, action }: EndOfRun, note: K) {
   return notesIn<FileStoreNotes[K]>(moments.slice(action[0]!.world.seq), note);
@@ -56,9 +60,30 @@ function tellUpkeep(end: EndOfRun, language: Language): readonly string[] {
     ...(corrupted !== undefined && mismatches.length === 0 ? [strings.unnoticed(corrupted.by)] : []),
     ...(scrub?.corrupt === 0 ? [strings.scrubbed(scrub.by, scrub.count)] : []),
     ...(leader === undefined ? [] : [strings.elected(action, leader)]),
-    ...(rebuilt.length === 0 ? [] : [strings.rebuilt(cause, nodesOf(rebuilt), sumOf(rebuilt))]),
+    ...(rebuilt.length === 0 ? [] : [tellRebuilt(end, cause, nodesOf(rebuilt), sumOf(rebuilt), language)]),
     ...(rebuilt.length === 0 && mismatches.length > 0 ? [strings.notRebuilt(cause)] : []),
     ...(surplus === 0 ? [] : [strings.dropped(action, surplus)]),
     ...(collected === 0 ? [] : [strings.collected(collected)]),
   ];
+}
+
+/** `cause` is the failed checksums if there are any, and otherwise the latest action. */
+function tellRebuilt(
+  end: EndOfRun,
+  cause: string,
+  nodes: readonly NodeId[],
+  count: number,
+  language: Language,
+): string {
+  const strings = fileStoreStoryStrings[language].results;
+  const { seq } = end.action[0]!.world;
+  const { layout } = end.observed as Observed;
+  const replaced = replacedCopies(end.moments as readonly FileMoment[], seq, layout);
+  const hasMismatch = notesSince(end, 'checksum-mismatch').length > 0;
+  if (replaced.every((one) => one.seq >= seq && one.isCorrupt === hasMismatch))
+    return strings.rebuilt(cause, nodes, count);
+  const owners = layout.chunkServers
+    .map((server) => ({ server, count: replaced.filter((one) => one.server === server).length }))
+    .filter((owner) => owner.count > 0);
+  return strings.rebuiltFor(nodes, count, owners);
 }

@@ -1,5 +1,5 @@
 /** The English sentences of the file store's rounds. */
-import { formatNumber, groupedQuantity, plural, quantity } from '#base/english.ts';
+import { formatNumber, groupedQuantity, joinList, plural, quantity } from '#base/english.ts';
 import { defineStrings } from '#model/language.ts';
 import type { NodeId, Outcome } from '#model/protocol.ts';
 import { does, nodeList } from '#model/strings/en-phrases.ts';
@@ -61,6 +61,8 @@ const en = {
     elected: (action: string, node: NodeId) => `After ${action}, ${node} became the metadata leader.`,
     rebuilt: (cause: string, nodes: Nodes, count: number) =>
       `After ${cause}, ${nodeList(nodes)} rebuilt ${copies(count)}.`,
+    rebuiltFor: (nodes: Nodes, count: number, owners: readonly { readonly server: NodeId; readonly count: number }[]) =>
+      `${nodeList(nodes)} rebuilt ${copies(count)}, replacing ${joinList(owners.map((one) => `${one.count} from ${one.server}`))}.`,
     notRebuilt: (cause: string) => `No copy has been rebuilt since ${cause}.`,
     dropped: (action: string, count: number) =>
       `After ${action}, the store dropped ${quantity(count, 'surplus copy', 'surplus copies')}.`,
