@@ -24,6 +24,7 @@ function describeRows({ files, racks }: ChunksPanel): readonly RowContent[] {
       name,
       items: [detail, status, ...chunks],
       damage: status.mood === 'bad' ? [status] : [],
+      hasLoss: status.mood === 'bad',
       isBusy: true,
     })),
     ...racks.flatMap(({ servers }) =>

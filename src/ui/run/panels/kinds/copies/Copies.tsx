@@ -16,7 +16,12 @@ function describeRows({ rows, losses }: CopiesPanel): readonly RowContent[] {
       damage: [],
       isBusy: copies.some((copy) => copy?.lag != null),
     })),
-    ...losses.map(({ title, items }) => ({ name: title, items: [], damage: items.map(({ label }) => label) })),
+    ...losses.map(({ title, items }) => ({
+      name: title,
+      items: [],
+      damage: items.map(({ label }) => label),
+      hasLoss: items.length > 0,
+    })),
   ];
 }
 

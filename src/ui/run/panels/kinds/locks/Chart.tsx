@@ -38,7 +38,8 @@ function describeLanes({ lanes, conflicts }: LockPanel): readonly RowContent[] {
     const isBusy =
       marks.length > 0 || bars.some(({ kind, to }) => to === null && (kind === 'granted' || kind === 'waiting'));
     const isOngoing = bars.some(({ kind, to }) => kind === 'stale' && to === null);
-    return { name: node ?? rows[0]!.label, items, damage, isOngoing, isBusy };
+    const hasLoss = marks.some(({ kind }) => kind === 'harmful');
+    return { name: node ?? rows[0]!.label, items, damage, hasLoss, isOngoing, isBusy };
   });
 }
 

@@ -37,6 +37,7 @@ function describeRows({ rows }: LogRulerPanel): readonly RowContent[] {
     damage: entries
       .filter(({ fate }) => fate === 'lost' || fate === 'missing' || fate === 'divergent')
       .map(({ index }) => index),
+    hasLoss: entries.some(({ fate }) => fate === 'lost'),
     isBusy: entries.some(({ fate }) => fate !== null),
   }));
 }

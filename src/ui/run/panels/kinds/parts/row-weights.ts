@@ -11,14 +11,16 @@ export interface RowContent {
   readonly items: readonly unknown[];
   /** What has been lost, refused or damaged. */
   readonly damage: readonly unknown[];
+  /** The row shows that a write or a file was lost. */
+  readonly hasLoss?: boolean;
   /** The damage is still going on, so it counts as new. */
   readonly isOngoing?: boolean;
   /** The row is in use, for example by a move or a waiting client. This decides between rows that have not changed. */
   readonly isBusy?: boolean;
 }
 
-/** New damage outweighs everything else, and a change outweighs one row of earlier damage. */
-const WEIGHTS = { newDamage: 100, change: 4, damage: 3, busy: 1 };
+/** A loss outweighs everything else, however old it is. Next is new damage, and a change outweighs one row of earlier damage. */
+const WEIGHTS = { loss: 1_000, newDamage: 100, change: 4, damage: 3, busy: 1 };
 
 /** Returns the `data-weight` of each row of `describeRows`. Only a small window looks for what has changed. */
 export function useRowWeights<P extends Panel>(
@@ -31,9 +33,10 @@ export function useRowWeights<P extends Panel>(
     before && new Set(describeRows(before).flatMap(({ name, items, damage }) => keysOf(name, [...items, ...damage])));
   const isNew = (name: string, items: readonly unknown[]): boolean =>
     known !== undefined && keysOf(name, items).some((key) => !known.has(key));
-  return describeRows(panel).map(({ name, items, damage, isOngoing, isBusy }) => {
-    if (isOngoing || isNew(name, damage)) return WEIGHTS.newDamage;
-    const weight = (isNew(name, items) ? WEIGHTS.change : 0) + (damage.length > 0 ? WEIGHTS.damage : 0);
+  return describeRows(panel).map(({ name, items, damage, hasLoss, isOngoing, isBusy }) => {
+    const loss = hasLoss ? WEIGHTS.loss : 0;
+    if (isOngoing || isNew(name, damage)) return loss + WEIGHTS.newDamage;
+    const weight = loss + (isNew(name, items) ? WEIGHTS.change : 0) + (damage.length > 0 ? WEIGHTS.damage : 0);
     return weight || (isBusy ? WEIGHTS.busy : undefined);
   });
 }

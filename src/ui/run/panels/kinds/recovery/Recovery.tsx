@@ -62,7 +62,8 @@ const DAMAGE: ReadonlySet<RecoveryItem['kind']> = new Set(['lost', 'loss', 'miss
 function describeRows({ rows }: RecoveryPanel): readonly RowContent[] {
   return rows.map(({ label, items: drawn }) => {
     const items = drawn.map(({ kind, from }) => ({ kind, from }));
-    return { name: label, items, damage: items.filter(({ kind }) => DAMAGE.has(kind)) };
+    const hasLoss = items.some(({ kind }) => kind === 'lost' || kind === 'loss');
+    return { name: label, items, damage: items.filter(({ kind }) => DAMAGE.has(kind)), hasLoss };
   });
 }
 

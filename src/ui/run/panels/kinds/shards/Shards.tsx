@@ -45,6 +45,7 @@ function describeRows({ rows, transaction }: ShardsPanel): readonly RowContent[]
       name: row.label,
       items: row.cells.filter((cell) => cell !== null),
       damage: row.cells.flatMap((cell) => (cell?.remark?.mood === 'bad' ? [cell.remark] : [])),
+      hasLoss: row.cells.some((cell) => cell?.remark?.mood === 'bad'),
       isBusy: isActive(row),
     })),
     { name: '', items: transaction?.parts.filter((part) => part !== null) ?? [], damage: [] },
