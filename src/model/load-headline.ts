@@ -26,6 +26,8 @@ export interface Unserved {
   readonly from: Millis;
   readonly to: Millis;
   readonly outcome: 'refused' | 'failed' | 'unknown' | 'waiting';
+  /** The last node that they were sent or routed to, if there is one. */
+  readonly lastNode: NodeId | null;
   readonly count: number;
 }
 

@@ -288,8 +288,6 @@ export interface Measurable<S = unknown> {
   readonly counters: readonly string[];
   /** The requests that a client has begun and not ended. */
   openRequests(state: S): number;
-  /** When each of them began, by the client's own clock. */
-  openSince(state: S): readonly Millis[];
   /** Reads the wrong answers so far from the state of the plugin's observer. */
   wrongAnswers?(observed: unknown): WrongAnswers;
   /** `saved` comes from the counter of a run that is resumed. */

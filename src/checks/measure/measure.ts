@@ -107,7 +107,7 @@ export function* measuring(
     ...history.check(),
     marks,
     outages: meter.outages(at),
-    course: recorder.course(meter.waiting(run.world, at)),
+    course: recorder.course(meter.waiting(at)),
     events: run.world.seq,
     checksum: meter.checksum(run.world),
   };

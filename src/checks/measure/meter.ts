@@ -18,6 +18,7 @@ import {
   type Measurable,
   type TrafficCounter,
 } from '#model/load.ts';
+import { OpenRequests } from '#model/open-requests.ts';
 import { NO_OUTAGES, type Outage, type OutageLog, type OutageWatch } from '#model/outage.ts';
 import type { Draft, Fact, Millis, NodeId } from '#model/protocol.ts';
 import type { Scenario } from '#model/trace.ts';
@@ -30,11 +31,12 @@ export function noCounts(): Draft<Counts> {
   return { begun: 0, sent: 0, ok: 0, refused: 0, failed: 0, unknown: 0 };
 }
 
-/** Requests share an entry if they began in the same bucket and had the same outcome. */
-function addUnserved(list: Draft<Unserved>[], outcome: Unserved['outcome'], to: Millis, age: Millis): void {
-  const from = BUCKET_MS * Math.floor(Math.max(0, to - age) / BUCKET_MS);
-  const known = list.findLast((one) => one.from === from && one.outcome === outcome);
-  if (known === undefined) list.push({ from, to, outcome, count: 1 });
+/** Requests share an entry if they began in the same bucket, and had the same outcome and last node. */
+function addUnserved(list: Draft<Unserved>[], request: Unserved): void {
+  const { outcome, lastNode, to } = request;
+  const from = BUCKET_MS * Math.floor(Math.max(0, request.from) / BUCKET_MS);
+  const known = list.findLast((one) => one.from === from && one.outcome === outcome && one.lastNode === lastNode);
+  if (known === undefined) list.push({ ...request, from });
   else Object.assign(known, { to, count: known.count + 1 });
 }
 
@@ -46,6 +48,7 @@ interface SavedMeter {
   readonly traffic: unknown;
   readonly tracer: unknown;
   readonly outageLog: OutageLog;
+  readonly requests: ReturnType<OpenRequests['save']>;
 }
 
 export class Meter {
@@ -55,6 +58,8 @@ export class Meter {
   readonly traffic: TrafficCounter | undefined;
   readonly tracer: LatencyTracer | undefined;
   private readonly watch: OutageWatch | undefined;
+  private readonly requests: OpenRequests;
+  private readonly onUnserved = (request: Unserved): void => addUnserved(this.unserved, request);
   private outageLog = NO_OUTAGES;
   /** The log at the end of the previous bucket. */
   private previousLog = NO_OUTAGES;
@@ -76,6 +81,7 @@ export class Meter {
     this.traffic = measurable.countTraffic?.(scenario, (mark) => this.mark(mark), saved?.traffic);
     this.tracer = measurable.traceLatency?.(scenario, saved?.tracer);
     this.watch = measurable.watchOutages?.(scenario);
+    this.requests = new OpenRequests(saved?.requests);
     if (saved === undefined) return;
     this.outageLog = this.previousLog = saved.outageLog;
     this.hash = saved.hash;
@@ -92,6 +98,7 @@ export class Meter {
       traffic: this.traffic?.save(),
       tracer: this.tracer?.save(),
       outageLog: this.outageLog,
+      requests: this.requests.save(),
     };
   }
 
@@ -101,6 +108,7 @@ export class Meter {
     for (const effect of effects) if (effect.type === 'fact') this.addFact(effect.fact, moment);
     for (const { why } of losses) if (why === 'limit') this.overflowed += 1;
     if (wasPlanned(world, was)) this.markPlanLine(moment);
+    this.requests.add(moment, this.onUnserved);
     this.traffic?.add(moment, was);
     this.tracer?.add(moment, was);
     if (this.watch !== undefined) this.outageLog = this.watch.step(this.outageLog, moment, was);
@@ -109,7 +117,7 @@ export class Meter {
     const { state } = was.nodes[node]!;
     const abandoned = state === null ? 0 : this.measurable.openRequests(state);
     this.counts.unknown += abandoned;
-    if (abandoned > 0) this.unserved.push({ from: at, to: at, outcome: 'unknown', count: abandoned });
+    if (abandoned > 0) this.unserved.push({ from: at, to: at, outcome: 'unknown', lastNode: null, count: abandoned });
     this.previous.delete(node);
     this.tracer?.abandon(node);
     const error = errorIn(moment);
@@ -139,7 +147,7 @@ export class Meter {
       this.tracer?.end(ended, moment);
       this.counts[outcome] += 1;
       this.hash = fmix32(fmix32(fmix32(this.hash ^ number) + at) + latency * 256 + outcome.charCodeAt(0)) | 0;
-      if (outcome !== 'ok') return addUnserved(this.unserved, outcome, at, latency);
+      if (outcome !== 'ok') return;
       this.latencies.push(latency);
       this.intended.push(intendedLatency);
       this.isAnyLate ||= intendedLatency !== latency;
@@ -204,11 +212,9 @@ export class Meter {
     return gauges;
   }
 
-  waiting({ nodes }: World, now: Millis): readonly Unserved[] {
+  waiting(now: Millis): readonly Unserved[] {
     const waiting: Unserved[] = [];
-    for (const { state, clock } of Object.values(nodes))
-      for (const begun of state === null ? [] : this.measurable.openSince(state))
-        addUnserved(waiting, 'waiting', now, clockReading(clock, now) - begun);
+    for (const request of this.requests.waiting(now)) addUnserved(waiting, request);
     return waiting;
   }
 

@@ -115,7 +115,7 @@ test.each([
 test.each<[string, RegExp]>([
   ['3s loss 20%; 4s loss 0%', /timed out, after “loss 20%” at 3 s\.$/],
   ['4s slow c1-lb1 800ms', /^Throughput fell from \d+ to \d per second, after “slow c1-lb1 800ms” at 4 s\.$/],
-  ['2s crash s1; 4s crash s2', /after “crash s1” at 2 s and “crash s2” at 4 s\.$/],
+  ['2s crash s1; 4s crash s2', /^s1 has been down for 7 s, and \d+ requests \(.* %\) were rejected\.$/],
   [
     '2s request s2 fail 100%; 5s pause lb1; 5100ms resume lb1; 5200ms duplication 1%',
     /failed, after “request s2 fail 100%” at 2 s\.$/,

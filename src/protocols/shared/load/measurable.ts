@@ -1,5 +1,4 @@
 /** Builds `ProtocolPlugin.measurable` for a protocol whose clients are load generators. */
-import { valuesOf } from '#base/sorted-map.ts';
 import type { LoadSummary, Measurable, QueueModel, TheoryCaveat } from '#model/load.ts';
 import type { Env, Plain } from '#model/protocol.ts';
 import type { Planned, Scenario } from '#model/trace.ts';
@@ -14,7 +13,7 @@ import { parseLoadCommand } from './text/commands.ts';
 /** Below this, rounding to whole milliseconds adds more than about 5 % to the latency. */
 const SHORT_SERVICE_MS = 4;
 
-type Derived = 'counters' | 'openRequests' | 'openSince' | 'load' | 'atRate' | 'writer';
+type Derived = 'counters' | 'openRequests' | 'load' | 'atRate' | 'writer';
 
 /** `counters` lists the protocol's own counters, in addition to those of `workGauges`. */
 export function measurableWith<S extends { readonly kind: string }>(
@@ -24,8 +23,6 @@ export function measurableWith<S extends { readonly kind: string }>(
     ...parts,
     counters: [...WORK_COUNTERS, ...(parts.counters ?? [])],
     openRequests: (state) => (state.kind === 'client' ? (state as unknown as GeneratorState).open.size : 0),
-    openSince: (state) =>
-      state.kind === 'client' ? valuesOf((state as unknown as GeneratorState).open).map(({ begun }) => begun) : [],
     load: summariseLoad,
     atRate,
     writer: headlineWriter,

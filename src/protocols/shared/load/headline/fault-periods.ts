@@ -13,10 +13,12 @@ export interface FaultPeriod {
   readonly from: Millis;
   /** It is Infinity if no later line has ended the fault. */
   to: Millis;
+  /** The node responds to some requests with an error. */
+  readonly failsRequests?: boolean;
 }
 
 /** What a line affects, such as `slow a>b`, and whether it is a fault or the end of one. */
-type Change = { readonly targets: readonly string[]; readonly isFault: boolean };
+type Change = { readonly targets: readonly string[]; readonly isFault: boolean } & Pick<FaultPeriod, 'failsRequests'>;
 
 const onLinks = (kind: string, links: readonly string[], isFault: boolean): Change => ({
   targets: links.map((link) => `${kind} ${link}`),
@@ -59,7 +61,8 @@ function changeOf(choice: Choice, current: readonly string[]): Change | null {
       return { targets: [choice.type], isFault: true };
     case 'request': {
       const [verb, value] = choice.command.trim().split(/\s+/);
-      if (verb === 'fail') return { targets: [`fail ${choice.node}`], isFault: !/^(?:off|0%?)$/.test(value ?? '') };
+      if (verb === 'fail')
+        return { targets: [`fail ${choice.node}`], isFault: !/^(?:off|0%?)$/.test(value ?? ''), failsRequests: true };
       if (verb !== 'slowdown' && verb !== 'disk') return null;
       return { targets: [`${verb} ${choice.node}`], isFault: !/^(?:off|1x?)$/.test(value ?? '') };
     }
@@ -77,7 +80,7 @@ export function faultPeriods(marks: readonly Mark[]): readonly Readonly<FaultPer
     const change = changeOf(mark.choice, [...current.keys()]);
     if (change === null) continue;
     const before = new Set(current.values());
-    const period = { choice: mark.choice, from: mark.at, to: Infinity };
+    const period = { choice: mark.choice, from: mark.at, to: Infinity, failsRequests: change.failsRequests === true };
     for (const target of change.targets)
       if (change.isFault) current.set(target, period);
       else current.delete(target);

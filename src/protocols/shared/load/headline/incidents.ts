@@ -1,19 +1,21 @@
 /**
- * Charges a run's harm to its faults, by one rule: a fault is blamed only if the service got worse when it began, and
- * only for the harm from then until the service recovered. Later faults are examined first, so one that is never
- * repaired does not collect the harm of all that follow it.
+ * Charges a run's harm to its faults. If there are several, a request belongs to the one that stopped its last node.
+ * Otherwise, a fault is blamed only if the service got worse when it began, and only for the harm from then until the
+ * service recovered. Later faults are examined first, so one that is never repaired does not collect the harm of all
+ * that follow it.
  */
+import { groupBy } from '#base/maps.ts';
+import { nodesOf } from '#model/choice-nodes.ts';
 import type { ServiceFacts, Unserved } from '#model/load-headline.ts';
 import { BUCKET_MS } from '#model/load.ts';
 import type { Outage } from '#model/outage.ts';
 import type { Millis } from '#model/protocol.ts';
 import { findDrop, sumBetween, type Drop, type Period } from './drop.ts';
 import { faultPeriods, ONSET_MS, otherChanges, type FaultPeriod } from './fault-periods.ts';
+import { causesOf, IN_FLIGHT_MS } from './stranded.ts';
 
 /** The effects of overlapping faults cannot be told apart if they begin closer together than this. */
 const TOGETHER_MS = 1_000;
-/** A request that began this long before a fault may still have been on its way, however fast the service is. */
-const IN_FLIGHT_MS = 200;
 /** After a repair, the service has recovered once no new request fails for this long. */
 const RECOVERED_MS = 500;
 
@@ -32,20 +34,32 @@ export interface Incident extends Readonly<Suspect> {
   readonly harmed: Pick<Period, 'from' | 'to'>;
   /** The other faults that were in force during its harm. */
   readonly overlapping: readonly FaultPeriod[];
+  /** Its outage has not ended, or it is still in force and requests are still failing. */
+  readonly isOngoing: boolean;
 }
+
+const NO_HARM = { unserved: [], wasFailing: false };
+const byStart = (a: Unserved, b: Unserved): number => a.from - b.from;
 
 export const countOf = (requests: readonly Unserved[]): number => requests.reduce((sum, { count }) => sum + count, 0);
 export const costOf = ({ unserved, drop }: Incident): number => countOf(unserved) + (drop?.shortfall ?? 0);
 
-/** The costliest comes first. `unexplained` counts the requests that no fault is blamed for. */
+/** The ongoing ones come first, and then the costliest. `unexplained` counts the requests that no fault is blamed for. */
 export function findIncidents(facts: ServiceFacts): { incidents: readonly Incident[]; unexplained: number } {
   const faults = faultPeriods(facts.marks);
   const suspects = groupFaults([...faults, ...otherChanges(facts.marks, facts.clients)], facts.outages);
   const changes = suspects.flatMap(({ from, to }) => [from, to]);
-  const left = new Set(
-    facts.unserved.filter(({ outcome }) => outcome !== 'waiting' || facts.waiting > 0).sort((a, b) => a.from - b.from),
-  );
-  const harmful: (Omit<Incident, 'harmed' | 'overlapping'> & { readonly wasFailing: boolean })[] = [];
+  const requests = facts.unserved.filter(({ outcome }) => outcome !== 'waiting' || facts.waiting > 0).sort(byStart);
+  const traced = groupBy(requests, (request) => {
+    const causes = suspects.length > 1 ? causesOf(request, suspects) : [];
+    return causes.length > 1 ? 'several' : (causes[0] ?? 'none');
+  });
+  const left = new Set(traced.get('none'));
+  // If several faults have stopped requests, any of them can have caused the failures elsewhere.
+  const hasSeveralCauses = traced.has('several') || suspects.filter((one) => traced.has(one)).length > 1;
+  const isComplete = (suspect: Suspect): boolean =>
+    hasSeveralCauses && (traced.has(suspect) || suspect.outages.length > 0);
+  const harmful: (Omit<Incident, 'harmed' | 'overlapping' | 'isOngoing'> & { readonly wasFailing: boolean })[] = [];
   for (const [index, suspect] of [...suspects.entries()].reverse()) {
     const { from, to } = suspect;
     const earlier = changes.slice(0, 2 * index);
@@ -54,7 +68,9 @@ export function findIncidents(facts: ServiceFacts): { incidents: readonly Incide
     const period = { from, to, lastChange, previousStart, nextStart, firstStart: suspects[0]!.from };
     const outage = suspect.outages.find((one) => one.to - one.from > IN_FLIGHT_MS);
     const hasRival = outage === undefined && earlier.some((at) => at > from);
-    const { unserved, wasFailing } = findUnserved(facts, [...left], period, hasRival);
+    const found = isComplete(suspect) ? NO_HARM : findUnserved(facts, [...left], period, hasRival);
+    const unserved = [...(traced.get(suspect) ?? []), ...found.unserved].sort(byStart);
+    const wasFailing = found.wasFailing && (found.unserved.length > 0 || !traced.has(suspect));
     const harmedUntil = unserved.at(-1)?.from ?? outage?.to ?? null;
     // The throughput of a service that is already in trouble varies too much to prove anything.
     if (harmedUntil === null && (wasFailing || hasBacklogGrown(facts, from - ONSET_MS, from))) continue;
@@ -70,29 +86,51 @@ export function findIncidents(facts: ServiceFacts): { incidents: readonly Incide
     // If requests were failing already, the earlier faults that did harm share the blame.
     const shared = inForce.filter((one) => wasFailing && one.from < from && blamed.includes(one));
     const overlapping = inForce.filter((one) => !blamed.includes(one) || (one.from < from && !wasFailing));
-    return { ...incident, faults: [...shared, ...incident.faults], harmed: { from, to: end }, overlapping };
+    const isFailing = to >= facts.duration && unserved.some((one) => one.to > facts.duration - RECOVERED_MS);
+    const isOngoing = isFailing || incident.outages.some((one) => one.isOngoing);
+    return { ...incident, faults: [...shared, ...incident.faults], harmed: { from, to: end }, overlapping, isOngoing };
   });
   // A slow request can be caught by a fault that begins long after it.
-  for (const one of left) {
+  for (const one of hasSeveralCauses ? [] : left) {
     const incident = incidents.findLast(({ from }) => one.from <= from && from <= one.to);
     incident?.unserved.push(one);
     if (incident !== undefined) left.delete(one);
   }
-  return { incidents: incidents.sort((a, b) => costOf(b) - costOf(a)), unexplained: countOf([...left]) };
+  incidents.sort((a, b) => Number(b.isOngoing) - Number(a.isOngoing) || costOf(b) - costOf(a));
+  return { incidents, unexplained: countOf([...left, ...(traced.get('several') ?? [])]) };
+}
+
+const isIn = ({ nodes }: Outage, { choice }: FaultPeriod): boolean =>
+  (choice.type === 'crash' || choice.type === 'pause') && nodes.includes(choice.node);
+
+/** The latest suspect that was in force when the outage began, preferably one that names its nodes. */
+function causeOf({ from, nodes }: Outage, suspects: readonly Suspect[]): Suspect | undefined {
+  const inForce = suspects.filter((one) => one.from <= from && from <= one.to);
+  const isNear = ({ choice }: FaultPeriod): boolean => nodesOf(choice).some((node) => nodes.includes(node));
+  return (
+    inForce.findLast((one) => one.from === from) ??
+    inForce.findLast(({ faults }) => faults.some(isNear)) ??
+    inForce.at(-1)
+  );
 }
 
 function groupFaults(faults: readonly FaultPeriod[], outages: readonly Outage[]): readonly Suspect[] {
   const suspects: Suspect[] = [];
   for (const fault of faults.toSorted((a, b) => a.from - b.from)) {
     const { from, to } = fault;
+    // A further fault in a part that is already down prolongs the same outage.
+    const prolonged = outages.find((one) => one.from < from && from < one.to && isIn(one, fault));
     const last = suspects.at(-1);
-    if (last !== undefined && from <= last.to && from < last.from + TOGETHER_MS) {
-      last.faults.push(fault);
-      last.to = Math.max(last.to, to);
-    } else suspects.push({ faults: [fault], outages: [], from, to });
+    const isTogether = last !== undefined && from <= last.to && from < last.from + TOGETHER_MS;
+    const joined = (prolonged && causeOf(prolonged, suspects)) ?? (isTogether ? last : undefined);
+    if (joined === undefined) suspects.push({ faults: [fault], outages: [], from, to });
+    else {
+      joined.faults.push(fault);
+      joined.to = Math.max(joined.to, to);
+    }
   }
   for (const outage of outages) {
-    const suspect = suspects.findLast(({ from, to }) => from <= outage.from && outage.from <= to);
+    const suspect = causeOf(outage, suspects);
     if (suspect === undefined) continue;
     suspect.outages.push(outage);
     suspect.to = Math.max(suspect.to, outage.to);

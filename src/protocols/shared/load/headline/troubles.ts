@@ -106,17 +106,20 @@ function isOverloadOf(incident: Incident, nodes: readonly NodeId[], { queues }: 
 export function findTroubles(facts: ServiceFacts, language: Language): Troubles {
   const strings = headlineStrings[language];
   const { incidents, unexplained } = findIncidents(facts);
-  const main = incidents.find((one) => costOf(one) >= unexplained);
+  const main = incidents.find((one) => one.outages.some(({ isOngoing }) => isOngoing) || costOf(one) >= unexplained);
   const overload = findOverload(facts, faultPeriods(facts.marks), language);
   const isOverloadMain = overload !== null && (main === undefined || isOverloadOf(main, overload.nodes, facts));
   const outage =
-    main === undefined
-      ? facts.outages.find((one) => one.isOngoing || 2 * unservedDuring(one, facts) >= unexplained)
-      : mainOutage(main, facts.duration);
+    [...(main?.outages ?? []), ...facts.outages].find(({ isOngoing }) => isOngoing) ??
+    (main === undefined
+      ? facts.outages.find((one) => 2 * unservedDuring(one, facts) >= unexplained)
+      : mainOutage(main, facts.duration));
   // The backlog of a node that was stopped is only a consequence.
   const stop = main === undefined || outage !== undefined ? null : soleStop(main, facts.duration);
   const isBacklog = stop !== null && stop.nodes.join() === overload?.nodes.join();
-  const leading = outage === undefined && (isBacklog || !isOverloadMain) ? main : undefined;
+  // Among several faults, one that still stops requests comes before the queues that any of them has left.
+  const isLasting = stop !== null && main!.isOngoing && incidents.length > 1;
+  const leading = outage === undefined && (isBacklog || isLasting || !isOverloadMain) ? main : undefined;
 
   const troubles: Trouble[] = leading === undefined ? [] : [leadWith(leading, facts, strings)];
   if (outage !== undefined) {
@@ -143,7 +146,9 @@ export function findTroubles(facts: ServiceFacts, language: Language): Troubles 
   return {
     troubles,
     period: outage ?? main?.harmed ?? null,
-    impact: isUnexplained ? impact : [...impact, ...tellTotal(told, facts, strings)],
+    impact: isUnexplained
+      ? impact
+      : [...impact, ...tellUntraced(incidents, facts, strings), ...tellTotal(told, facts, strings)],
     hasDrop: told.some(({ drop }) => drop !== null),
     asides: tellAsides(facts, outage, leading, strings),
   };
@@ -156,11 +161,23 @@ const unservedDuring = ({ from, to }: Outage, { unserved }: ServiceFacts): numbe
 const tellDrop = ({ drop, unserved }: Incident, strings: HeadlineStrings): readonly string[] =>
   drop === null || unserved.length === 0 ? [] : [strings.dropped(drop.before, drop.worst) + strings.rest(null)];
 
+const errorsIn = (incidents: readonly Incident[]): number =>
+  countOf(incidents.flatMap(({ unserved }) => unserved).filter(({ outcome }) => outcome !== 'waiting'));
+
+function tellUntraced(
+  incidents: readonly Incident[],
+  facts: ServiceFacts,
+  strings: HeadlineStrings,
+): readonly string[] {
+  const untraced = facts.refused + facts.failed + facts.unknown - errorsIn(incidents);
+  return incidents.length > 1 && untraced > 0 ? [strings.untraced(untraced)] : [];
+}
+
 /** The harm of the whole run, unless these incidents account for all of its errors. */
 function tellTotal(told: readonly Incident[], facts: ServiceFacts, strings: HeadlineStrings): readonly string[] {
   const charged = told.flatMap(({ unserved }) => unserved);
   if (told.length === 0) return isHarmed(facts) ? [strings.harm(facts) + strings.rest(null)] : [];
-  const errors = countOf(charged.filter(({ outcome }) => outcome !== 'waiting'));
+  const errors = errorsIn(told);
   const isWaitingTold = facts.waiting === 0 || errors < countOf(charged);
   return errors === facts.refused + facts.failed + facts.unknown && isWaitingTold
     ? []
@@ -175,13 +192,13 @@ function tellAsides(
 ): readonly string[] {
   const others = outages.filter((one) => one !== toldOutage);
   const faults = faultPeriods(marks).filter(({ choice }) => !toldIncident?.faults.some((one) => one.choice === choice));
-  const [longestStop] = faults
+  const [mainStop] = faults
     .flatMap((one) => stopIn(one, faults, duration) ?? [])
     .filter(({ nodes }) => !outages.some((one) => one.nodes.some((node) => nodes.includes(node))))
-    .sort((a, b) => b.length - a.length);
+    .sort((a, b) => Number(b.isOngoing) - Number(a.isOngoing) || b.length - a.length);
   return [
     ...(others.length > 1 ? [strings.moreOutages(others)] : others.map((one) => tellPeriod(one, strings))),
-    ...(longestStop === undefined ? [] : [strings.stop(longestStop) + strings.rest(null)]),
+    ...(mainStop === undefined ? [] : [strings.stop(mainStop) + strings.rest(null)]),
   ];
 }
 

@@ -52,13 +52,11 @@ function tellWholeRun(
   const { begun, open, total, counts, latencies } = requests;
   const streak = streakOf(requests);
   const isHeldUp = course.outages.some(({ isOngoing }) => isOngoing) || requests.heldUp > 0;
-  const waiting = open.map((one) => ({ from: one.begun, to: end.world.now, outcome: 'waiting', count: 1 }) as const);
   const facts: ServiceFacts = {
     ...course,
     ...counts,
     begun,
     waiting: isHeldUp ? open.length : 0,
-    unserved: [...course.unserved, ...waiting],
     clients: end.scenario.clients,
     warmUp: 0,
     isLoadSteady: false,

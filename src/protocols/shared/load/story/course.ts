@@ -10,6 +10,7 @@ import {
   type Unserved,
 } from '#model/load-headline.ts';
 import { BUCKET_MS, type LoadClaims, type Measurable } from '#model/load.ts';
+import { OpenRequests } from '#model/open-requests.ts';
 import { NO_OUTAGES, type Outage } from '#model/outage.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { claims } from '#protocols/shared/kit/verify/properties.ts';
@@ -31,6 +32,7 @@ export function readCourse(
   let log = NO_OUTAGES;
   let logBeforeAction = NO_OUTAGES;
   const unserved: Unserved[] = [];
+  const requests = new OpenRequests();
   const okPerBucket: number[] = [];
   const begunPerBucket: number[] = [];
   for (let index = 1; index < moments.length; index++) {
@@ -42,9 +44,9 @@ export function readCourse(
       marks.push({ kind: 'plan', at: world.now, choice, skipped: refused !== null });
     const bucket = Math.floor(world.now / BUCKET_MS);
     begunPerBucket[bucket] = (begunPerBucket[bucket] ?? 0) + claims(moment, 'request-begun').length;
-    for (const { outcome, latency } of claims<LoadClaims['request-ended']>(moment, 'request-ended'))
+    requests.add(moment, (request) => unserved.push(request));
+    for (const { outcome } of claims<LoadClaims['request-ended']>(moment, 'request-ended'))
       if (outcome === 'ok') okPerBucket[bucket] = (okPerBucket[bucket] ?? 0) + 1;
-      else unserved.push({ from: world.now - latency, to: world.now, outcome, count: 1 });
     const state = node === null ? null : world.nodes[node]!.state;
     if (node === null || state === null) continue;
     const { queue, wasted = 0, rejected = 0 } = probes.gauges(state, world.now) ?? {};
@@ -54,6 +56,7 @@ export function readCourse(
     queues[node] = { ...known, ...peak, last: queue, wasted, rejected };
   }
   const duration = moments.at(-1)!.world.now;
+  unserved.push(...requests.waiting(duration));
   const outages = watch.list(log, duration);
   const recentOutages = outages.filter((one) => !one.isOngoing && !logBeforeAction.ended.includes(one));
   return { duration, marks, outages, recentOutages, queues, unserved, begunPerBucket, okPerBucket };

@@ -130,6 +130,7 @@ export const headlineStrings = defineStrings('load-headline', {
 
   harm,
   afterLines: (lines: string) => `after ${lines}`,
+  untraced: (count: number) => `${groupedQuantity(count, 'error')} cannot be traced to a single fault.`,
   inAll: (total: string) => `In the whole run, ${total}.`,
   noneFailed: (slowest: Millis) => `No request failed, and the slowest took ${time(slowest)}.`,
   speed: (throughput: number, offered: number | null, p99: Millis) =>

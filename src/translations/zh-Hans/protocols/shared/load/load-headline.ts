@@ -107,6 +107,7 @@ export const table = translate<typeof headlineStrings>('load-headline', {
     return zh`${formatNumber(errors)} 个请求（${percent(errors / begun)}）${ending}${more}`;
   },
   afterLines: (lines) => zh`此前执行了${lines}`,
+  untraced: (count) => zh`有 ${count} 个错误无法归因于某一个故障。`,
   inAll: (total) => zh`整次运行共有 ${total}。`,
   noneFailed: (slowest) => zh`没有请求失败，最慢的耗时 ${time(slowest)}。`,
   speed: (throughput, offered, p99) =>
