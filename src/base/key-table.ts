@@ -48,6 +48,10 @@ export function setMaxSmallKeys(count: number): void {
   maxSmallKeys = count;
 }
 
+export function getMaxSmallKeys(): number {
+  return maxSmallKeys;
+}
+
 function formOf<T>(table: KeyTable<T> | undefined): Form<T> {
   return (table ?? NO_KEYS) as Form<T>;
 }

@@ -4,6 +4,7 @@ import { basename, join } from 'node:path';
 import { build, type Plugin } from 'esbuild';
 import type { RecordedCode } from '#app/play/code/recording.ts';
 import { VIOLATIONS } from '#app/tool-pages/rule-lab/violations.ts';
+import { getMaxSmallKeys } from '#base/key-table.ts';
 import { analyse } from './analyse.ts';
 import { pack } from './pack.ts';
 import { parse } from './syntax.ts';
@@ -20,9 +21,11 @@ export async function bundleServer(subject: string, change: Change, extra = ''):
         paths.includes(path) ? { loader: 'ts', contents: change(basename(path), readText(path)) } : undefined,
       ),
   };
+  // A copy must give its tables the same form as the real code, whose threshold is lower in tests.
+  const threshold = `import { setMaxSmallKeys } from '#base/key-table.ts'; setMaxSmallKeys(${getMaxSmallKeys()});`;
   const { outputFiles } = await build({
     stdin: {
-      contents: `export { bootServer as boot, stepServer as step } from './server.ts'; ${extra}`,
+      contents: `${threshold} export { bootServer as boot, stepServer as step } from './server.ts'; ${extra}`,
       resolveDir: nodeFolder(subject),
     },
     bundle: true,
