@@ -51,8 +51,9 @@ export async function findNarratedEnd(
   usual: Millis,
   script: readonly Scripted[],
 ): Promise<OpenEnd> {
-  const end = findOpenEnd(plugin, scenario, usual, '--until', script);
+  const { events, ...end } = findOpenEnd(plugin, scenario, usual, '--until', script);
   if (end.warning !== null || script.length > 0 || longestChosenTime(plugin, scenario) === 0) return end;
+  if (events > MOST_NARRATED_EVENTS) return end;
   const branch = firstBranch(plugin, scenario);
   for (let [until, count] = [end.until, 0]; count <= MOST_FURTHER_ROUNDS; count++) {
     await computeUntil(branch, until);

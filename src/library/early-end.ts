@@ -22,14 +22,17 @@ export interface OpenEnd {
   readonly warning: string | null;
 }
 
-/** Goes on from `usual` to the last response, or else to an election. `option` is the one that sets the end. */
+/**
+ * Goes on from `usual` to the last response, or else to an election. `option` is the one that sets the end. The result's
+ * `events` counts those up to `usual`.
+ */
 export function findOpenEnd(
   plugin: ProtocolPlugin,
   scenario: Scenario,
   usual: Millis,
   option: string,
   script: readonly Scripted[] = [],
-): OpenEnd {
+): OpenEnd & { readonly events: number } {
   const requests = new AwaitedRequests(plugin, scenario);
   let end!: World;
   const scheduler = scriptScheduler(script, clockSchedulerUntil(scenario, usual));
@@ -37,8 +40,9 @@ export function findOpenEnd(
     requests.add(moment);
     end = moment.world;
   }
+  const events = end.seq;
   const isWaiting = (world: World): boolean => requests.first(world) !== undefined || world.postponed !== undefined;
-  if (!isWaiting(end) && longestChosenTime(plugin, scenario) === 0) return { until: usual, warning: null };
+  if (!isWaiting(end) && longestChosenTime(plugin, scenario) === 0) return { until: usual, warning: null, events };
   // Random loss deposes every leader sooner or later.
   let awaitsElection = end.network.loss === 0;
   const length = Math.min(LIMITS.moments, end.seq + (isWaiting(end) ? RESPONSE_EVENTS : ELECTION_EVENTS));
@@ -51,7 +55,7 @@ export function findOpenEnd(
     if (until > usual && !isWaiting(end)) break;
   }
   const client = end.seq === length && length < LIMITS.moments ? requests.first(end) : undefined;
-  return { until, warning: client === undefined ? null : strings.earlyEnd.pending(until, client, option) };
+  return { until, warning: client === undefined ? null : strings.earlyEnd.pending(until, client, option), events };
 }
 
 /** The pending operations, except those that traffic or a load has begun since the plan's last line. */
