@@ -4,6 +4,7 @@
  * outside. Writes that depend on the previous value, such as appends and swaps, are ignored. A protocol that can
  * lose writes by design reports all of them itself, through `ProtocolPlugin.lostWrites`.
  */
+import { EMPTY_TABLE, isLargeTable, toObject, valueAt, withValue, type KeyTable } from '#base/key-table.ts';
 import { getOwn } from '#base/own.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Spec } from '#model/spec.ts';
@@ -32,12 +33,12 @@ interface Write {
  * overwritten.
  */
 export interface Writes {
-  readonly objects: { readonly [object: string]: Written };
+  readonly objects: KeyTable<Written>;
   readonly open: { readonly [op: OpId]: Write };
   readonly lost: readonly Value[];
 }
 
-export const NO_WRITES: Writes = { objects: {}, open: {}, lost: [] };
+export const NO_WRITES: Writes = { objects: EMPTY_TABLE, open: {}, lost: [] };
 
 const UNWRITTEN: Written = { writers: [], last: null };
 
@@ -78,18 +79,13 @@ export function written(
 /** A new write replaces the object's known value, so first check one last time whether that value was lost. */
 function begun(spec: Spec, { objects, open, lost }: Writes, op: OpId, command: Plain, before: Place): Writes {
   const touched = spec.touches!(command);
-  const others = touched.flatMap((object) => getOwn(objects, object)?.writers ?? []);
-  const gone = touched.flatMap((object) => lostOf(getOwn(objects, object), before));
+  const others = touched.flatMap((object) => valueAt(objects, object)?.writers ?? []);
+  const gone = touched.flatMap((object) => lostOf(objects, object, before));
   return {
-    objects: {
-      ...objects,
-      ...Object.fromEntries(
-        touched.map((object) => {
-          const { writers, last } = getOwn(objects, object) ?? UNWRITTEN;
-          return [object, { writers: [...writers, op], last }];
-        }),
-      ),
-    },
+    objects: touched.reduce((table, object) => {
+      const { writers, last } = valueAt(objects, object) ?? UNWRITTEN;
+      return withValue(table, object, { writers: [...writers, op], last });
+    }, objects),
     open: {
       ...open,
       ...Object.fromEntries(others.map((other) => [other, { ...open[other]!, alone: false }])),
@@ -104,13 +100,14 @@ function ended(spec: Spec, writes: Writes, op: OpId, outcome: 'ok' | 'fail' | 'u
   if (outcome === 'unknown') return writes;
   const { [op]: write, ...open } = writes.open;
   const { command, alone } = write!;
-  const changed = spec.touches!(command).map((object): readonly [string, Written] => {
-    const { writers, last } = writes.objects[object]!;
+  const objects = spec.touches!(command).reduce((table, object) => {
+    const { writers, last } = valueAt(writes.objects, object)!;
     const value = alone ? valueOf(spec, command, object) : null;
     const latest = value === null ? null : { op, value };
-    return [object, { writers: writers.filter((other) => other !== op), last: outcome === 'fail' ? last : latest }];
-  });
-  return { ...writes, open, objects: { ...writes.objects, ...Object.fromEntries(changed) } };
+    const others = writers.filter((other) => other !== op);
+    return withValue(table, object, { writers: others, last: outcome === 'fail' ? last : latest });
+  }, writes.objects);
+  return { ...writes, open, objects };
 }
 
 /** The object's value after a command, or null if that depends on the previous value or is not a string. */
@@ -122,21 +119,31 @@ function valueOf(spec: Spec, command: Plain, object: string): string | null {
   return typeof one === 'string' && one === other ? one : null;
 }
 
-function lostOf(object: Written | undefined, place: Place): readonly Value[] {
-  if (object === undefined || object.last === null || object.writers.length > 0) return [];
-  return isSomewhere(place, object.last.value) ? [] : [object.last];
+function lostOf(objects: Writes['objects'], object: string, place: Place): readonly Value[] {
+  const { writers, last } = valueAt(objects, object) ?? UNWRITTEN;
+  if (last === null || writers.length > 0) return [];
+  // With many keys, the full search is slow.
+  const isUnderItsKey =
+    isLargeTable(objects) &&
+    place.servers.some((id) => {
+      const { state, durable } = place.world.nodes[id]!;
+      return containsUnder(state ?? durable, object, last.value);
+    });
+  return isUnderItsKey || isSomewhere(place, last.value) ? [] : [last];
 }
 
 /** The acknowledged writes that are lost in this world. */
 export function lostWrites({ objects, lost }: Writes, servers: readonly NodeId[], world: World): readonly OpId[] {
-  const now = Object.values(objects).flatMap((object) => lostOf(object, { world, servers }));
+  const now = Object.keys(toObject(objects)).flatMap((object) => lostOf(objects, object, { world, servers }));
   return [...new Set([...lost, ...now].map(({ op }) => op))];
 }
 
 /** The value of one of the `lostWrites`, or null for any other operation. */
 export function lostValue({ objects, lost }: Writes, op: OpId | undefined): string | null {
   if (op === undefined) return null;
-  return [...lost, ...Object.values(objects).map(({ last }) => last)].find((one) => one?.op === op)?.value ?? null;
+  return (
+    [...lost, ...Object.values(toObject(objects)).map(({ last }) => last)].find((one) => one?.op === op)?.value ?? null
+  );
 }
 
 /** Adds the writes that the plugin's own observer knows to be lost, even if some server still has their values. */
@@ -158,6 +165,14 @@ function isSomewhere({ world: { nodes, packets, backups }, servers }: Place, val
       );
     }) || packets.some(({ message }) => contains(message, value))
   );
+}
+
+/** Looks up the key in each table. It skips lists, such as logs. */
+function containsUnder(where: unknown, key: string, value: string): boolean {
+  if (isLargeTable(where)) return contains(valueAt(where, key), value);
+  if (where === null || typeof where !== 'object' || Array.isArray(where)) return false;
+  const fields = where as { readonly [field: string]: unknown };
+  return contains(getOwn(fields, key), value) || Object.values(fields).some((part) => containsUnder(part, key, value));
 }
 
 /** Searches the newest items first, because the value is usually there. */

@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { Rng } from '#base/rng.ts';
 import { canonical } from '#base/fingerprint.ts';
+import { toObject } from '#base/key-table.ts';
 import type { HistoryEvent } from '#checks/histories/event.ts';
 import type { Effect, OpId, Outcome, Plain } from '#model/protocol.ts';
 import type { Moment } from '#model/world.ts';
@@ -146,6 +147,16 @@ test('gives up without a verdict when there are too many possible orders', () =>
   });
 });
 
+test('a key leaves the ways only when they agree on it, and comes back for the next operation', () => {
+  const race = [call('c1.1', 'put x 1'), call('c2.1', 'put x 2'), reply('c1.1'), reply('c2.1')];
+  const events = [...race, call('c1.2', 'put y 3'), reply('c1.2')];
+  expect(new Set(last(events).ways.map(({ state }) => state))).toEqual(new Set([{ x: '1' }, { x: '2' }]));
+  expect(toObject(last(events).settled)).toEqual({ y: '3' });
+  const deleted = [...events, call('c1.3', 'delete y'), reply('c1.3', true), call('c1.4', 'get y')];
+  expect(last([...deleted, reply('c1.4', null)]).wrong).toBeNull();
+  expect(last([...deleted, reply('c1.4', '3')]).wrong).toMatchObject({ op: 'c1.4' });
+});
+
 test('transactions start from the values on the disks', () => {
   const begun = initialMonitor(transactionSpec, { disks: { n2: { store: { x: 10 } }, n3: { store: { y: '5' } } } })!;
   const effects: readonly ClientEffect[] = [
@@ -158,7 +169,7 @@ test('transactions start from the values on the disks', () => {
     begun,
   );
   expect(end.wrong).toBeNull();
-  expect(end.ways[0]!.state).toEqual({ x: '7', y: '8' });
+  expect(toObject(end.settled)).toEqual({ x: '7', y: '8' });
 });
 
 /** The reference check, which tries all orders. */

@@ -4,6 +4,9 @@
  * discards the ways that do not explain it, and the first return that none explains is the first wrong operation.
  */
 import { canonical } from '#base/fingerprint.ts';
+import { EMPTY_TABLE, tableOf, valueAt, withoutValue, withValue, type KeyTable } from '#base/key-table.ts';
+import { getOwn } from '#base/own.ts';
+import type { Table } from '#base/table.ts';
 import { isStartKnown, type Spec } from '#model/spec.ts';
 import type { OpId, Plain } from '#model/protocol.ts';
 import type { Scenario } from '#model/trace.ts';
@@ -32,6 +35,7 @@ export interface Linearization {
  * with the results that they must have.
  */
 interface Way {
+  /** It leaves out the keys in `Monitored.settled`. */
   readonly state: Plain;
   readonly early: ReadonlyMap<OpId, Plain>;
   readonly order: Linearization | null;
@@ -49,12 +53,17 @@ export interface WrongOperation {
   readonly result: Plain;
   /** It was reported as failed, but earlier results cannot be explained without it. */
   readonly refused: boolean;
-  /** The states that the object could have been in before this operation, at most `SHOWN` of them. */
+  /** The states that the object could have been in before this operation, at most `SHOWN`, without settled keys. */
   readonly states: readonly Plain[];
 }
 
 export interface Monitored {
   readonly ways: readonly Way[];
+  /**
+   * The keys on which all ways agree and that no pending operation uses. They are kept apart, so that the cost of an
+   * operation does not grow with their number.
+   */
+  readonly settled: KeyTable<Plain>;
   readonly pending: readonly Pending[];
   /** The number of operations that have returned, excluding failed ones. */
   readonly returned: number;
@@ -82,8 +91,11 @@ const SHOWN = 12;
 /** Returns null if there is no spec, or if the starting disks do not determine the initial state. */
 export function initialMonitor(spec: Spec | null, { disks }: Pick<Scenario, 'disks'>): Monitored | null {
   if (spec === null || !isStartKnown(spec, disks)) return null;
+  const initial = spec.given?.(disks) ?? spec.initial;
+  const hasKeys = spec.touches !== undefined;
   return {
-    ways: [{ state: spec.given?.(disks) ?? spec.initial, early: new Map(), order: null }],
+    ways: [{ state: hasKeys ? {} : initial, early: new Map(), order: null }],
+    settled: hasKeys ? tableOf(initial as Table<Plain>) : EMPTY_TABLE,
     pending: [],
     returned: 0,
     wrong: null,
@@ -107,8 +119,8 @@ export function monitorMoment(
       // hard.
       if (effect.type === 'reply' && now.whole !== null && now.whole !== 'unknown') now = { ...now, whole: null };
     } else if (effect.type === 'invoke' && concerns(spec, effect.command))
-      now = { ...now, pending: [...now.pending, { op: effect.op, command: effect.command, optional: false }] };
-    else if (effect.type === 'reply') now = replied(spec, now, effect, seq);
+      now = invoked(spec, now, effect.op, effect.command);
+    else if (effect.type === 'reply') now = settle(spec, replied(spec, now, effect, seq));
   }
   return now;
 }
@@ -116,6 +128,34 @@ export function monitorMoment(
 /** False for administrative commands, which do not touch the data. Without `spec.touches`, every command counts. */
 export function concerns(spec: Spec, command: Plain): boolean {
   return spec.touches === undefined || spec.touches(command).length > 0;
+}
+
+/** Adds a pending operation, and moves its keys from `settled` into every way. */
+function invoked(spec: Spec, now: Monitored, op: OpId, command: Plain): Monitored {
+  let { ways, settled } = now;
+  for (const key of spec.touches?.(command) ?? []) {
+    const value = valueAt(settled, key);
+    if (value === undefined) continue;
+    settled = withoutValue(settled, key);
+    ways = ways.map((way) => ({ ...way, state: { ...(way.state as Table<Plain>), [key]: value } }));
+  }
+  return { ...now, ways, settled, pending: [...now.pending, { op, command, optional: false }] };
+}
+
+/** Moves the keys that are now settled out of the ways. */
+function settle(spec: Spec, now: Monitored): Monitored {
+  if (spec.touches === undefined) return now;
+  let { ways, settled } = now;
+  const used = new Set(now.pending.flatMap(({ command }) => spec.touches!(command)));
+  for (const [key, value] of Object.entries(ways[0]!.state as Table<Plain>)) {
+    if (used.has(key) || ways.some(({ state }) => getOwn(state as Table<Plain>, key) !== value)) continue;
+    settled = withValue(settled, key, value);
+    ways = ways.map((way) => {
+      const { [key]: _, ...state } = way.state as Table<Plain>;
+      return { ...way, state };
+    });
+  }
+  return ways === now.ways ? now : { ...now, ways, settled };
 }
 
 function replied(spec: Spec, now: Monitored, { op, outcome, result }: Reply, seq: number): Monitored {

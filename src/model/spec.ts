@@ -8,7 +8,10 @@ export interface Spec {
   /** The initial state according to a scenario's starting disks. Absent or null if the disks do not determine it. */
   given?(disks: Scenario['disks']): Plain;
   apply(state: Plain, command: Plain): readonly [next: Plain, result: Plain];
-  /** The keys that a command uses. Commands with no key in common are independent. By default all commands interact. */
+  /**
+   * The keys that a command uses. The state must then be an object, and the command may read and change only these of
+   * its fields. By default all commands interact.
+   */
   touches?(command: Plain): readonly string[];
   /** True if the command never changes the state. Absent if that is not known. */
   reads?(command: Plain): boolean;
