@@ -8,6 +8,7 @@ import {
   differingKeysInOrder,
   EMPTY_TABLE,
   isLargeTable,
+  keyAfter,
   keyCount,
   pickKeys,
   setMaxSmallKeys,
@@ -54,6 +55,8 @@ describe('KeyTable', () => {
           const ones = entries.filter(([, one]) => one === 1).map(([name]) => name);
           expect(someValue(table, (one) => one === 1)).toBe(ones.length > 0);
           expect(filter.filter([table], (name) => valueAt(table, name) === 1)).toEqual(new Set(ones));
+          const sorted = Object.keys(object).sort();
+          expect([null, ...sorted].map((after) => keyAfter(table, after))).toEqual([...sorted, undefined]);
         }
         expect(JSON.stringify({ table }, tablesAsObjects)).toBe(JSON.stringify({ table: object }));
         expect(differingKeysInOrder(table, EMPTY_TABLE)).toEqual(Object.keys(object));
@@ -77,6 +80,25 @@ describe('KeyTable', () => {
     const updated = [withValue(table, 'a', 4), withoutValue(table, 'a')];
     expect(updated.map(isLargeTable)).toEqual([true, true]);
     expect(JSON.stringify(updated.map(toObject))).toBe('[{"c":1,"a":4,"b":3},{"c":1,"b":3}]');
+  });
+
+  test('finds each difference between two tables that are updated separately and compared repeatedly', () => {
+    const steps = fc.array(fc.tuple(fc.boolean(), fc.constantFrom(...KEYS), fc.option(fc.nat(1))), {
+      maxLength: 40,
+      size: 'max',
+    });
+    fc.assert(
+      fc.property(steps, (all) => {
+        const tables: KeyTable<number>[] = [EMPTY_TABLE, EMPTY_TABLE];
+        for (const [side, key, value] of all) {
+          const table = tables[Number(side)]!;
+          tables[Number(side)] = value === null ? withoutValue(table, key) : withValue(table, key, value);
+          const expected = KEYS.filter((one) => valueAt(tables[0], one) !== valueAt(tables[1], one));
+          expect(differingKeys(tables[0], tables[1]).toSorted()).toEqual(expected.sort());
+        }
+      }),
+      { numRuns: 40 },
+    );
   });
 
   test('the compiler refuses to treat a table as an object', () => {

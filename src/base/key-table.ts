@@ -1,11 +1,13 @@
 /**
  * An immutable table for the keys that users write, in which an update costs about the same however many keys there are.
  * It is an ordinary object while it is small, and becomes a persistent map when it grows. Both forms are plain data, so
- * a table can be part of a node's state. Use `toObject` for whatever users see, including messages.
+ * a table can be part of a node's state. Users must never see the second form, so reports use `toObject` and
+ * messages use `flattened`.
  */
 import { cachedPerObject } from './maps.ts';
 import { getOwn, setOwn } from './own.ts';
 import {
+  candidatesAfter,
   changedKeys,
   EMPTY_MAP,
   entriesOf,
@@ -15,7 +17,7 @@ import {
   withEntry,
   withoutEntry,
 } from './persistent-map.ts';
-import type { PersistentMap } from './persistent-map.ts';
+import type { Equality, PersistentMap } from './persistent-map.ts';
 import type { Table } from './table.ts';
 
 declare const VALUES: unique symbol;
@@ -61,7 +63,7 @@ function asTable<T>(form: Form<T>): KeyTable<T> {
 }
 
 function isLarge<T>(form: Form<T>): form is Large<T> {
-  return Array.isArray(form);
+  return isLargeTable(form);
 }
 
 /** Costs nothing, because an object of any size is a valid table. */
@@ -114,6 +116,11 @@ export function toObject<T>(table: KeyTable<T> | undefined): Table<T> {
   return isLarge(form) ? objectOf(entriesOf(form[2])) : form;
 }
 
+/** The same table as an ordinary object. Users see messages, and their sizes are measured, so they carry this form. */
+export function flattened<T>(table: KeyTable<T>): KeyTable<T> {
+  return tableOf(toObject(table));
+}
+
 /** The part of a table that has these keys, in the table's order. */
 export function pickKeys<T>(table: KeyTable<T>, keys: Iterable<string>): Table<T> {
   const form = formOf(table);
@@ -129,15 +136,25 @@ function objectOf<T>(entries: (readonly [key: string, entry: Entry<T>])[]): Tabl
   return object;
 }
 
+/** The smallest key that is greater than `after`. Null comes before all keys. */
+export function keyAfter(table: KeyTable<unknown>, after: string | null): string | undefined {
+  const form = formOf(table);
+  const keys = isLarge(form) ? candidatesAfter(form[2], after) : Object.keys(form);
+  let next: string | undefined;
+  for (const key of keys) if ((after === null || key > after) && (next === undefined || key < next)) next = key;
+  return next;
+}
+
+const SAME_VALUES: Equality<Entry<unknown>> = { isSame: (a, b) => a?.[1] === b?.[1], equalBranches: new WeakMap() };
+
 /**
- * The keys whose values are not identical, in no particular order. If one table was made from the other, the cost
- * depends only on the updates between them.
+ * The keys whose values are not identical, in no particular order. The cost depends only on the updates since one table
+ * was made from the other, or since earlier versions of the two were compared.
  */
 export function differingKeys<T>(a: KeyTable<T> | undefined, b: KeyTable<T> | undefined): readonly string[] {
   const [one, other] = [formOf(a), formOf(b)];
   if (one === other) return [];
-  if (isLarge(one) && isLarge(other))
-    return changedKeys(one[2], other[2]).filter((key) => valueAt(a, key) !== valueAt(b, key));
+  if (isLarge(one) && isLarge(other)) return changedKeys<Entry<unknown>>(one[2], other[2], SAME_VALUES);
   const [left, right] = [toObject(a), toObject(b)];
   const keys = Object.keys(left).filter((key) => left[key] !== getOwn(right, key));
   for (const key in right) if (!Object.hasOwn(left, key)) keys.push(key);

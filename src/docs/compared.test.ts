@@ -2,6 +2,7 @@
  * Opens the published link of each row of the tables "Compared with …", and checks what the row says about the lab.
  * @module-tag slow
  */
+import { tablesAsObjects } from '#base/key-table.ts';
 import { expect, test } from 'vitest';
 import { replaying } from '#app/share/replaying.ts';
 import { playRun, replayRun, savedRun } from '#library/run.ts';
@@ -144,11 +145,12 @@ async function observeRun(link: string): Promise<Claim> {
   );
   const { operations, withoutEffect } = replayRun(saved);
   expect(withoutEffect).toEqual([]);
+  const states = Object.entries(moments.at(-1)!.world.nodes).map(([id, { state }]) => [id, state]);
   return {
     requests: operations.map(({ command, outcome, result }) =>
       [`${command}:`, outcome, typeof result === 'string' ? result : ''].join(' ').trim(),
     ),
-    servers: Object.fromEntries(Object.entries(moments.at(-1)!.world.nodes).map(([id, { state }]) => [id, state])),
+    servers: JSON.parse(JSON.stringify(Object.fromEntries(states), tablesAsObjects)) as object,
     notes: Object.fromEntries(notes),
   };
 }

@@ -6,7 +6,7 @@
 import type { Env, Plain } from './protocol.ts';
 
 /** The state `S` is immutable plain data, so a snapshot is simply the state itself. */
-export interface Application<S extends object, E> {
+export interface Application<S, E> {
   initial(env: Env): S;
   /** `index` is the command's position in the log. A read is an `apply` whose new state is discarded. */
   apply(state: S, command: Plain, index: number, env: Env): Transition<S, E>;

@@ -1,6 +1,7 @@
 /** Stores a node's disk as one JSON file, which is replaced atomically. */
 import { closeSync, fsyncSync, mkdirSync, openSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { tablesAsObjects } from '#base/key-table.ts';
 
 export interface Disk {
   /** Returns null if nothing was ever written. Throws if the disk cannot be read. */
@@ -28,7 +29,7 @@ export function fileDisk(folder: string, node: string): Disk {
     write(durable, forced) {
       const fresh = openSync(`${path}.new`, 'w');
       try {
-        writeFileSync(fresh, JSON.stringify(durable));
+        writeFileSync(fresh, JSON.stringify(durable, tablesAsObjects));
         if (forced) fsyncSync(fresh);
       } finally {
         closeSync(fresh);

@@ -8,7 +8,7 @@ import { exploreProtocol } from '#library/explore.ts';
 import type { OwnPlugin } from '#model/own-tests.ts';
 import { countedNotes } from '#model/plugin.ts';
 import { traceUntil } from '#model/trace.ts';
-import { execute } from '#protocols/shared/client/node/key-value.ts';
+import { executeOnObject } from '#protocols/shared/client/node/key-value.ts';
 import { copiesFile, ownFile } from '#testing/own-files.ts';
 import { keyValue, type KeyValueCommand, type KeyValueData } from './api.ts';
 import { readDescription } from './description.ts';
@@ -28,7 +28,7 @@ test('keyValue in the sandbox computes the same as the store that the lab checks
       let data: KeyValueData = {};
       for (const one of commands) {
         const actual = keyValue.execute(data, one);
-        expect(JSON.stringify(actual)).toBe(JSON.stringify(execute(data, one)));
+        expect(JSON.stringify(actual)).toBe(JSON.stringify(executeOnObject(data, one)));
         [data] = actual;
       }
     }),

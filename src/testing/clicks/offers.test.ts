@@ -3,6 +3,7 @@
  *
  * @module-tag slow
  */
+import { toObject } from '#base/key-table.ts';
 import { describe, expect, test } from 'vitest';
 import { allRepairsAt } from '#app/play/faults/heal.ts';
 import { serverActions } from '#app/play/faults/server-actions.ts';
@@ -127,7 +128,7 @@ describe('primary-backup', () => {
     expect(kindsOn(leg, 'n1')).not.toContain('follow');
     const written = play(leg, 'n2: write');
     expect(stateOf(written, 'n1')).toMatchObject({ role: 'replica', primary: 'n2', link: 'streaming' });
-    expect(dataOf(stateOf(written, 'n1'))).toEqual(dataOf(stateOf(written, 'n2')));
+    expect(toObject(dataOf(stateOf(written, 'n1')))).toEqual(toObject(dataOf(stateOf(written, 'n2'))));
     expect(questionsOf(leg)).not.toContain('Will there be two primaries?');
   }
 

@@ -1,4 +1,5 @@
 /** How each real system corresponds to one of the lab's subjects. */
+import { toObject } from '#base/key-table.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Env, Millis, NodeId } from '#model/protocol.ts';
 import type { Scenario } from '#model/trace.ts';
@@ -67,7 +68,7 @@ export const ZOOKEEPER: System = {
   inspect({ nodes }, id): ServerReport {
     const { role, phase, machine, currentEpoch } = nodes[id]!.state as ZabState;
     if (phase !== 'BROADCAST') return NOT_SERVING;
-    const data = describeData(Object.entries(machine.store));
+    const data = describeData(Object.entries(toObject(machine.store)));
     if (role === 'LEADING') return { role: 'leader', data, epoch: String(currentEpoch) };
     return { role: role === 'OBSERVING' ? 'observer' : 'follower', data };
   },
@@ -94,7 +95,7 @@ export const ETCD: System = {
   inspect({ nodes }, id, firstTerm): ServerReport {
     const { role, leaderId, machine, config, currentTerm } = nodes[id]!.state as RaftState;
     const { voters, learners } = config;
-    const data = describeData(Object.entries(machine.store));
+    const data = describeData(Object.entries(toObject(machine.store)));
     if (role === 'leader')
       return { role, data, term: describeTerm(currentTerm, firstTerm), members: describeMembers(voters, learners) };
     if (role !== 'follower' || leaderId === null || ![...voters, ...learners].includes(id)) return NOT_SERVING;

@@ -3,6 +3,7 @@
  */
 import type { NodeId } from '#model/protocol.ts';
 import type { Ballot } from '#protocols/shared/ballots/node/ballot.ts';
+import { serialised } from '#protocols/shared/client/node/machine.ts';
 import { hasMissedMembers } from './configuration.ts';
 import { yieldToBallot, followLeader, refusesDuringLease, leaseLeft, resetElectionTimer } from './leadership.ts';
 import { learnUpTo } from './replica.ts';
@@ -33,7 +34,8 @@ export function onPrepare(turn: ServerTurn, from: NodeId, prepare: MessageOf<'Pr
   promise(turn, prepare);
   const votes = reportsOf(state, fromSlot, toSlot);
   const reports = ruleOn(env, 'report-truncation');
-  const snapshot = reports && (accepted.base >= fromSlot || hasMissedMembers(state, fromSlot)) ? state.snapshot : null;
+  const needsSnapshot = reports && (accepted.base >= fromSlot || hasMissedMembers(state, fromSlot));
+  const snapshot = needsSnapshot ? serialised(state.snapshot) : null;
   const reported = votes.map(({ slot, ballot: at, value }) => [slot, at, valueText(value)] as const);
   const upTo = snapshot?.upTo ?? 0;
   turn.note('promised', { to: from, ballot, before: promised, fromSlot, toSlot, votes: reported, snapshot: upTo });
@@ -60,7 +62,7 @@ export function onAccept(
   if (hasLeader(env)) followLeader(turn, ballot);
   if (slot <= state.accepted.base && ruleOn(env, 'report-truncation')) {
     turn.note('accept-compacted', { from, slot, upTo: state.snapshot.upTo });
-    return turn.send(from, { type: 'InstallSnapshot', snapshot: state.snapshot });
+    return turn.send(from, { type: 'InstallSnapshot', snapshot: serialised(state.snapshot) });
   }
   vote(turn, slot, ballot, value);
   turn.claim('votes', { slot, ballot, ...namedValue(value) });

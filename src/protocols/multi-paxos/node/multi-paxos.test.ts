@@ -2,6 +2,7 @@
  * Runs Multi-Paxos under random faults. Servers must never diverge, and every variant must recover once the faults end.
  */
 import { canonical } from '#base/fingerprint.ts';
+import { valueAt } from '#base/key-table.ts';
 import { withTornSteps } from '#checks/fuzz/torn.ts';
 import { initialWorld } from '#kernel/initial-world.ts';
 import { apply } from '#kernel/kernel.ts';
@@ -117,8 +118,8 @@ test('servers never diverge, and all catch up once the faults end', { tags: 'slo
       if (hasLeader(states[0]!.env)) expect(states.filter(({ role }) => role === 'leading')).toHaveLength(1);
       expect(new Set(states.map(({ commitUpTo }) => commitUpTo)).size).toBe(1);
       for (const { machine, proposals, reads, queue } of states) {
-        expect(machine).toEqual(states[0]!.machine);
-        expect(machine.store['q']).toBe('last');
+        expect(canonical(machine)).toBe(canonical(states[0]!.machine));
+        expect(valueAt(machine.store, 'q')).toBe('last');
         expect([Object.keys(proposals), reads, queue]).toEqual([[], [], []]);
       }
     }),

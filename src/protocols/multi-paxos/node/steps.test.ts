@@ -1,6 +1,7 @@
 /** Step-by-step golden tests. Each file in `testdata/steps` lists choices and their effects. */
 import { readdirSync } from 'node:fs';
 import { test } from 'vitest';
+import { toObject } from '#base/key-table.ts';
 import type { NodeRecord } from '#model/world.ts';
 import { ballotText } from '#protocols/shared/ballots/node/ballot.ts';
 import { cluster } from '#testing/cluster.ts';
@@ -33,7 +34,7 @@ function nodeLine({ status, state, durable, error }: NodeRecord<State, Durable>)
   if (state.kind === 'client') return `client session ${state.session} operations ${state.operations}`;
   const { role, ballot, promised, accepted, commitUpTo, applied, machine, snapshot } = state;
   const base = snapshot.upTo === 0 ? '' : ` snapshot ${snapshot.upTo}`;
-  return `${role}${role === 'follower' ? '' : ` ${ballotText(ballot)}`} promised ${ballotText(promised)}${base} votes ${votesText(accepted)} | decided ${commitUpTo} applied ${applied} ${JSON.stringify(machine.store)}`;
+  return `${role}${role === 'follower' ? '' : ` ${ballotText(ballot)}`} promised ${ballotText(promised)}${base} votes ${votesText(accepted)} | decided ${commitUpTo} applied ${applied} ${JSON.stringify(toObject(machine.store))}`;
 }
 
 function votesText({ base, items }: Slots<Vote>): string {

@@ -1,4 +1,5 @@
 /** How servers and messages are shown: the role and ballot of a server, and a label for each message. */
+import { toObject } from '#base/key-table.ts';
 import type { Tone } from '#model/panels.ts';
 import { ballotLabel } from '#protocols/shared/ballots/node/ballot.ts';
 import { keyValueLabel, type KeyValueCommand } from '#protocols/shared/client/node/key-value.ts';
@@ -89,7 +90,7 @@ export const messageView = messageViews<Message, ViewStrings>({
     votes: (votes: readonly ReportedVote[], { none }) =>
       votes.map(({ slot, ballot, value }) => `${slot}: ${ballotLabel(ballot)} ${valueText(value)}`).join(' · ') || none,
     snapshot: ({ upTo, configs, machine }: Snapshot) =>
-      `≤${upTo} · ${configs.at(-1)!.members.join()} · ${writeValue('store', machine.store)}`,
+      `≤${upTo} · ${configs.at(-1)!.members.join()} · ${writeValue('store', toObject(machine.store))}`,
   },
 });
 

@@ -2,6 +2,7 @@
  * The Multi-Paxos panels: the matrix of servers and slots, open proposals, the ballot ladder, sessions, state machines,
  * and the measured and expected cost per command.
  */
+import { toObject } from '#base/key-table.ts';
 import type { LadderPanel, MatrixCell, MatrixPanel, MatrixRow } from '#model/panels.ts';
 import type { Panel, Rung, Statement, TablePanel } from '#model/panels.ts';
 import type { NodeId } from '#model/protocol.ts';
@@ -245,7 +246,7 @@ function storesPanel({ world: { nodes }, strings }: Scene): TablePanel {
     const kept = latestOf(nodes[node]);
     if (kept === null) return [];
     const { applied, machine } = 'applied' in kept ? kept : { ...kept.snapshot, applied: kept.snapshot.upTo };
-    return [{ node, cells: [node, String(applied), contentsText(machine.store, strings.none)] }];
+    return [{ node, cells: [node, String(applied), contentsText(toObject(machine.store), strings.none)] }];
   });
   return tablePanel(strings, 'stores', ['server', 'applied', 'contents'], rows);
 }

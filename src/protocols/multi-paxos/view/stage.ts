@@ -1,4 +1,5 @@
 /** Multi-Paxos on the stage: each server's store, and the values that it has accepted but not applied yet. */
+import { toObject } from '#base/key-table.ts';
 import type { NodeSummary } from '#model/stage-view.ts';
 import type { Plain } from '#model/protocol.ts';
 import { isClientAnswer, isClientCall } from '#protocols/shared/client/node/wire.ts';
@@ -28,7 +29,7 @@ export const multiPaxosStageView = defineStageView<State, Message, Durable, Paxo
       const { accepted, snapshot } = latest;
       const unapplied = knownSlots(accepted, (state?.applied ?? snapshot.upTo) + 1);
       const labels = unapplied.map(([, { value }]) => slotLabel(words, value, labelOf));
-      const values = replicaValues(words, (state ?? snapshot).machine.store, labels);
+      const values = replicaValues(words, toObject((state ?? snapshot).machine.store), labels);
       if (state === null) return { values };
       const role = state.role === 'leading' ? words.leader : state.role === 'preparing' ? strings.candidate : null;
       return {

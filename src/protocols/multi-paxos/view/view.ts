@@ -2,6 +2,7 @@
  * How Multi-Paxos is shown: roles and promises beside a node, and nodes on the command line. The texts come
  * from a string table.
  */
+import { toObject } from '#base/key-table.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Field } from '#model/panels.ts';
 import type { Plain } from '#model/protocol.ts';
@@ -91,7 +92,7 @@ function memoryFields(state: ServerState, strings: ViewStrings): readonly Field[
     queue: queue.map(valueText).join(', '),
     own: own.join(' · '),
     members: membersNow(state).join(', '),
-    store: JSON.stringify(machine.store),
+    store: JSON.stringify(toObject(machine.store)),
     reads: reads.map(({ client, seq, index }) => `${client}.${seq}@${index ?? '?'}`).join(', '),
     lease: time(state.leaseFrom),
     heardAt: time(state.heardAt),
@@ -123,7 +124,7 @@ export const multiPaxosReport: ProtocolPlugin<State, Message, Durable, PaxosObse
   const disk = diskOf(record);
   const { upTo, machine } = disk?.snapshot ?? { upTo: 0, machine: null };
   const kept = disk === null ? { promised: '–', accepted: {}, snapshot: null } : diskReport(disk);
-  return { status, role: 'down', ...kept, commitUpTo: upTo, applied: upTo, stateMachine: machine?.store ?? {} };
+  return { status, role: 'down', ...kept, commitUpTo: upTo, applied: upTo, stateMachine: toObject(machine?.store) };
 };
 
 function diskReport({ promised, promises, accepted, snapshot, round }: ServerDurable | ServerState): Report {
@@ -147,7 +148,7 @@ function memoryReport(state: ServerState): Report {
     applied,
     decided: bySlot(decided, valueText),
     ...(role === 'follower' && proposals.length === 0 ? {} : { prepareReplies: prepared, nextSlot, acks }),
-    stateMachine: machine.store,
+    stateMachine: toObject(machine.store),
     configuration: membersNow(state).join(),
   };
 }

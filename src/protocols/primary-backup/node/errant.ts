@@ -2,14 +2,8 @@
  * Errant writes: those that a MySQL or MariaDB replica has applied although the primary does not have them. They stay
  * out of the replica's log, and lie over its data as whole rows, as in row-based replication.
  */
-import { getOwn } from '#base/own.ts';
-import {
-  execute,
-  isKeyValue,
-  keyValueText,
-  type KeyValueCommand,
-  type Store,
-} from '#protocols/shared/client/node/key-value.ts';
+import { differingKeysInOrder, valueAt, type KeyTable } from '#base/key-table.ts';
+import { execute, isKeyValue, keyValueText, type KeyValueCommand } from '#protocols/shared/client/node/key-value.ts';
 import { addEntry } from './commit.ts';
 import { branchAt, entriesBetween, isInSpans, lastIndex, spansAfter } from './log.ts';
 import type { Request } from './messages.ts';
@@ -17,14 +11,14 @@ import type { Errant, Log, ServerState, Span } from './state.ts';
 import { discardAfter, storeAt, syncAll, truncateTo } from './storage.ts';
 import type { ServerTurn } from './turn.ts';
 
-const rowOf = (store: object, key: string): string | null => getOwn(store as Store, key) ?? null;
+const rowOf = (store: KeyTable<string>, key: string): string | null => valueAt(store, key) ?? null;
 
 const commandsFor = (rows: Errant['rows']): readonly KeyValueCommand[] =>
   Object.entries(rows).map(([key, value]) => (value === null ? { op: 'delete', key } : { op: 'put', key, value }));
 
 /** The data that clients see at this server. */
-export function dataOf({ store, errant }: Pick<ServerState, 'store' | 'errant'>): Store {
-  return commandsFor(errant?.rows ?? {}).reduce((data, command) => execute(data, command)[0], store as Store);
+export function dataOf({ store, errant }: Pick<ServerState, 'store' | 'errant'>): KeyTable<string> {
+  return commandsFor(errant?.rows ?? {}).reduce((data, command) => execute(data, command)[0], store);
 }
 
 /** The keys whose rows differ from the result of the server's log. */
@@ -33,9 +27,8 @@ export function errantKeys({ errant }: Pick<ServerState, 'errant'>): readonly st
 }
 
 /** Makes `data` what clients see, whatever the log says. */
-function keep({ state }: ServerTurn, data: Store, spans: readonly Span[]): readonly string[] {
-  const all = new Set([...Object.keys(data), ...Object.keys(state.store)]);
-  const keys = [...all].filter((key) => rowOf(data, key) !== rowOf(state.store, key));
+function keep({ state }: ServerTurn, data: KeyTable<string>, spans: readonly Span[]): readonly string[] {
+  const keys = differingKeysInOrder(data, state.store);
   const rows = Object.fromEntries(keys.map((key) => [key, rowOf(data, key)]));
   state.errant = { spans: [...(state.errant?.spans ?? []), ...spans], rows, index: state.applied };
   return keys;
@@ -76,7 +69,7 @@ export function reconcile(turn: ServerTurn, upTo: number, mustApply = false): nu
   const { errant, log } = state;
   if (errant === null || upTo <= errant.index) return upTo;
   const rows = new Map(Object.entries(errant.rows));
-  let [store, reached] = [storeAt(turn, errant.index) as Store, errant.index];
+  let [store, reached] = [storeAt(turn, errant.index), errant.index];
   for (const { command, index, branch, op } of entriesBetween(log, errant.index, upTo)) {
     if (isKeyValue(command)) {
       const { key } = command;

@@ -76,7 +76,7 @@ export function primaryGroup<S extends object, E>(
     ...fixed,
     hidesWaiting: true,
   });
-  const application = { ...given, text: given.text ?? JSON.stringify } as Host['application'];
+  const application = { ...given, text: given.text ?? JSON.stringify } as unknown as Host['application'];
   const run = (act: (host: Host) => ServerStep): PrimaryReady<E> => {
     const changes = { applied: [] };
     const [group, effects] = act({ application, conflict: () => true, policy: groupPolicy, changes });
@@ -122,7 +122,7 @@ export function primaryGroup<S extends object, E>(
       applied,
       ready: role === 'primary',
     }),
-    machine: ({ store }) => store as S,
+    machine: ({ store }) => store as never,
     connections: { channel: channelOf, peers: peersOfServer, silentCuts: hasSilentCuts },
   };
 }

@@ -1,4 +1,5 @@
 /** The log as an immutable value. Index 0 precedes the first entry. */
+import type { KeyTable } from '#base/key-table.ts';
 import type {
   Branch,
   Candidate,
@@ -11,7 +12,7 @@ import type {
   Span,
 } from './state.ts';
 
-export function emptyLog(store: object): Log {
+export function emptyLog(store: KeyTable<string>): Log {
   return { base: { index: 0, offset: 0, store }, entries: [], history: [] };
 }
 
@@ -81,7 +82,7 @@ export function truncated(log: Log, index: number): Log {
 }
 
 /** Replaces the entries up to `index` with `store`, the state after them. */
-export function compacted(log: Log, index: number, store: object): Log {
+export function compacted(log: Log, index: number, store: KeyTable<string>): Log {
   const base = { index, offset: offsetAt(log, index), store };
   return { base, entries: log.entries.slice(index - log.base.index), history: log.history };
 }

@@ -1,5 +1,6 @@
 /** The primary's side of replication: streaming the log, helping replicas catch up, and trimming the log. */
 import { withField } from '#base/copies.ts';
+import { flattened } from '#base/key-table.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { addEntry } from './commit.ts';
 import { lacks } from './corrections.ts';
@@ -98,7 +99,9 @@ export function admitReplica(turn: ServerTurn, to: NodeId, follow: Follow): void
     const bytes = offsetAt(log, sent) - offsetAt(log, after);
     turn.note('sends-log', { to, after, entries: entries.length, bytes });
     const needsBase = state.policy.rejoin === 'continue' && after < follow.base;
-    const base = needsBase && { base: { index: after, offset: offsetAt(log, after), store: storeAt(turn, after) } };
+    const base = needsBase && {
+      base: { index: after, offset: offsetAt(log, after), store: flattened(storeAt(turn, after)) },
+    };
     turn.send(to, { type: 'CatchUp', epoch, attempt, after, entries, bytes, ...base });
   } else sendSnapshot(turn, to, attempt, plan.copy);
   changePeer(turn, to, { connected: true, heard: turn.clock, received: 0, synced: 0, applied: 0 });
@@ -139,8 +142,9 @@ function sendSnapshot(turn: ServerTurn, to: NodeId, attempt: number, why: CopyRe
     stream(turn, false);
   }
   const position = turn.obeys('snapshot-with-position') ? state.applied : state.log.base.index;
-  const log = compacted(state.log, position, state.store);
-  const bytes = JSON.stringify(state.store).length + offsetAt(log, lastIndex(log)) - log.base.offset;
+  const store = flattened(state.store);
+  const log = compacted(state.log, position, store);
+  const bytes = JSON.stringify(store).length + offsetAt(log, lastIndex(log)) - log.base.offset;
   turn.note('sends-snapshot', { to, index: position, bytes, why });
   turn.send(to, { type: 'Snapshot', epoch: state.epoch, attempt, log, bytes });
 }

@@ -1,4 +1,5 @@
 /** Starts a server and dispatches its inputs. Every turn ends by doing whatever has become possible. */
+import type { KeyTable } from '#base/key-table.ts';
 import type { Env, Input, Millis, NodeId, Step } from '#model/protocol.ts';
 import { addEntry, onWaitTimeout, settle } from './commit.ts';
 import { lacks } from './corrections.ts';
@@ -99,7 +100,7 @@ function loseBacklog(turn: ServerTurn, isDiskEmpty: boolean): void {
   compactTo(turn, state.applied);
 }
 
-function firstDisk({ self, servers }: Env, { monitor }: Policy, store: object): ServerDurable {
+function firstDisk({ self, servers }: Env, { monitor }: Policy, store: KeyTable<string>): ServerDurable {
   const primary = servers[0]!;
   const role = self === primary ? 'primary' : self === monitor ? 'monitor' : 'replica';
   const log = emptyLog(store);

@@ -1,4 +1,5 @@
 /** The types of a server's memory and its disk. */
+import type { KeyTable } from '#base/key-table.ts';
 import type { Env, Millis, NodeId, OpId, Plain } from '#model/protocol.ts';
 import type { ClientDurable, ClientState as BasicClient } from '#protocols/shared/client/node/client.ts';
 import type { RefusalCode } from '#protocols/shared/client/node/refusal-codes.ts';
@@ -159,7 +160,7 @@ export interface Entry {
 
 export interface Log {
   /** The application's state after all entries up to `index`, which are no longer in `entries`. */
-  readonly base: { readonly index: number; readonly offset: number; readonly store: object };
+  readonly base: { readonly index: number; readonly offset: number; readonly store: KeyTable<string> };
   readonly entries: readonly Entry[];
   /** The branches of all entries, including those before the base, oldest first. */
   readonly history: readonly Branch[];
@@ -258,7 +259,7 @@ export interface ServerState {
   readonly synced: number;
   readonly applied: number;
   /** The application's state after all applied entries. */
-  readonly store: object;
+  readonly store: KeyTable<string>;
   readonly errant: Errant | null;
   /** The last entry that a majority has synced, if `Policy.tracksMajority`. */
   readonly majority: number;

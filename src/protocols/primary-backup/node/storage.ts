@@ -1,4 +1,5 @@
 /** What the primary and the replicas have in common: the disk, and applying, discarding and compacting entries. */
+import type { KeyTable } from '#base/key-table.ts';
 import type { Plain } from '#model/protocol.ts';
 import { compacted, entriesBetween, lastIndex, truncated } from './log.ts';
 import type { ServerNotes } from './notes.ts';
@@ -101,7 +102,11 @@ export function applyUpTo(turn: ServerTurn, index: number): readonly Plain[] {
 }
 
 /** The state that results from applying the entries to `store`. The server's own state does not change. */
-export function replay({ host, state }: ServerTurn, store: object, entries: readonly Entry[]): object {
+export function replay(
+  { host, state }: ServerTurn,
+  store: KeyTable<string>,
+  entries: readonly Entry[],
+): KeyTable<string> {
   let next = store;
   for (const { command, index } of entries)
     if (command !== null) next = host.application.apply(next, command, index, state.env).state;
@@ -109,7 +114,7 @@ export function replay({ host, state }: ServerTurn, store: object, entries: read
 }
 
 /** The application's state after the entries up to `index`, which must not be before the base. */
-export function storeAt(turn: ServerTurn, index: number): object {
+export function storeAt(turn: ServerTurn, index: number): KeyTable<string> {
   const { log, applied, store } = turn.state;
   return index === applied ? store : replay(turn, log.base.store, entriesBetween(log, log.base.index, index));
 }

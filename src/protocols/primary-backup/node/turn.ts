@@ -1,4 +1,5 @@
 /** A server's turn, which also carries the application that the servers replicate. */
+import type { KeyTable } from '#base/key-table.ts';
 import type { Application } from '#model/application.ts';
 import type { Draft, Env, Millis, Plain } from '#model/protocol.ts';
 import type { Applied } from '#protocols/shared/kit/node/group.ts';
@@ -10,7 +11,7 @@ import type { Claims, Policy, ServerDurable, ServerState, ServerTimer } from './
 
 /** What differs between the standalone protocol and a group inside another protocol. */
 export interface Host {
-  readonly application: Required<Application<object, unknown>>;
+  readonly application: Required<Application<KeyTable<string>, unknown>>;
   /** False if the two commands are independent, so that the later one need not wait for the earlier one. */
   conflict(a: Plain, b: Plain): boolean;
   policy(cluster: Pick<Env, 'servers' | 'config'>): Policy;

@@ -1,4 +1,5 @@
 /** Records what clients have had acknowledged or have read, and notices when any of it is lost. */
+import { EMPTY_TABLE, tableOf, toObject, valueAt, withValue, type KeyTable } from '#base/key-table.ts';
 import { append, items, sequence, type Sequence } from '#base/sequence.ts';
 import type { Observer } from '#model/property.ts';
 import type { NodeId, OpId, Plain } from '#model/protocol.ts';
@@ -43,7 +44,7 @@ export interface Observed extends Evidence {
    * The latest acknowledged write to each key in each client's session, under `client key`. One that has been lost keeps
    * its excuse even if a later promotion brings it back.
    */
-  readonly own: { readonly [clientAndKey: string]: Relied & Partial<Excuse> };
+  readonly own: KeyTable<Relied & Partial<Excuse>>;
   /** The number of acknowledged writes at the time of each client's latest successful WAIT. */
   readonly waited: { readonly [client: NodeId]: number };
   readonly waivers: readonly Waiver[];
@@ -65,7 +66,7 @@ export const observer: Observer<State, Message, Durable, Observed> = {
     pending: {},
     writes: EMPTY,
     reads: EMPTY,
-    own: {},
+    own: EMPTY_TABLE,
     waited: {},
     waivers: NONE,
     risks: { operator: false, crashLoss: false, clock: false },
@@ -131,8 +132,8 @@ function withLease(observed: Observed, leased: NodeId): Observed {
 }
 
 function withoutSession(observed: Observed, client: NodeId): Observed {
-  const others = Object.entries(observed.own).filter(([, { op }]) => clientOf(op) !== client);
-  return { ...observed, own: Object.fromEntries(others) };
+  const others = Object.entries(toObject(observed.own)).filter(([, { op }]) => clientOf(op) !== client);
+  return { ...observed, own: tableOf(Object.fromEntries(others)) };
 }
 
 export function withoutFresh(observed: Observed): Observed {
@@ -159,7 +160,7 @@ function withLedgers(observed: Observed, writes: Ledger, reads: Ledger): Observe
   let { own } = observed;
   for (const write of writes.fresh) {
     const key = ownKey(write.op, write.command);
-    if (own[key]?.op === write.op) own = { ...own, [key]: write };
+    if (valueAt(own, key)?.op === write.op) own = withValue(own, key, write);
   }
   return { ...observed, writes, reads, own };
 }
@@ -267,7 +268,7 @@ function afterReply(before: Observed, op: OpId, isOk: boolean, result: Plain, wo
     fresh,
   });
   if (!mutates(entry.command)) return { ...observed, reads: added(observed.reads) };
-  const own = { ...observed.own, [ownKey(op, entry.command)]: entry };
+  const own = withValue(observed.own, ownKey(op, entry.command), entry);
   return withLedgers({ ...observed, own }, added(observed.writes), observed.reads);
 }
 

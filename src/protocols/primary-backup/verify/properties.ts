@@ -1,11 +1,12 @@
 /** The properties of primary-backup replication. Most can fail without being violated, depending on the configuration. */
+import { differingKeys, valueAt, type KeyTable } from '#base/key-table.ts';
 import { exemptionOf, type Assumption, type Exemption } from '#model/property.ts';
 import type { Params, Plain } from '#model/protocol.ts';
 import { unquote } from '#model/setting-value.ts';
 import type { Guarantee } from '#model/spec.ts';
 import type { Scenario } from '#model/trace.ts';
 import type { Moment } from '#model/world.ts';
-import { execute, isKeyValue, keyValueText, type Store } from '#protocols/shared/client/node/key-value.ts';
+import { execute, isKeyValue, keyValueText } from '#protocols/shared/client/node/key-value.ts';
 import { firstViolation, propertiesFromTable, propertyMakers } from '#protocols/shared/kit/verify/properties.ts';
 import type { PropertyParamsOf } from '#protocols/shared/kit/verify/properties.ts';
 import { faultFreePremise, latencyIn } from '#protocols/shared/kit/verify/premises.ts';
@@ -85,7 +86,7 @@ const PROPERTIES = {
   ReadYourWrites: {
     ...where(
       (moment, _was, { own }) =>
-        claimed(moment, 'read').some(({ op }) => ownKey(op, commandOf(moment.world, op)) in own),
+        claimed(moment, 'read').some(({ op }) => valueAt(own, ownKey(op, commandOf(moment.world, op))) !== undefined),
       always(SOURCES.replicaSet, 'facts', missedOwnWrite),
     ),
     ...BY_REASON,
@@ -194,7 +195,7 @@ function missedOwnWrite(moment: ClusterMoment, _was: unknown, observed: Observed
   return firstViolation(claimed(moment, 'read'), (read) => {
     const { op, index, also } = read;
     const command = commandOf(moment.world, op) as DataCommand;
-    const write = own[ownKey(op, command)];
+    const write = valueAt(own, ownKey(op, command));
     if (state === null || write === undefined) return null;
     const place = locate(state.log, write.index, write.branch);
     if (place !== null && (place <= index || also.includes(place))) return null;
@@ -274,12 +275,11 @@ function firstMismatch(log: Log, other: Log | undefined): number | null {
   return null;
 }
 
-function matches(store: object, log: Log, from: Pick<Log['base'], 'index' | 'store'>, upTo: number): boolean {
-  let expected = from.store as Store;
+function matches(store: KeyTable<string>, log: Log, from: Pick<Log['base'], 'index' | 'store'>, upTo: number): boolean {
+  let expected = from.store;
   for (const { command } of entriesBetween(log, from.index, upTo))
     if (isKeyValue(command)) [expected] = execute(expected, command);
-  for (const key in expected) if ((store as Store)[key] !== expected[key]) return false;
-  return Object.keys(store).length === Object.keys(expected).length;
+  return differingKeys(store, expected).length === 0;
 }
 
 /** Replays only the newly applied entries, unless the server has restarted or has discarded entries. */

@@ -1,8 +1,15 @@
 /** Finds the log entry behind a server's response, and checks the response against the log, the disks and the settings. */
+import { toObject, valueAt, type KeyTable } from '#base/key-table.ts';
 import { items, type Sequence } from '#base/sequence.ts';
 import type { Env, NodeId, OpId, Plain } from '#model/protocol.ts';
 import type { Moment, World } from '#model/world.ts';
-import { execute, isKeyValue, keyValueText, mutates, type Store } from '#protocols/shared/client/node/key-value.ts';
+import {
+  executeOnObject,
+  isKeyValue,
+  keyValueText,
+  mutates,
+  type Store,
+} from '#protocols/shared/client/node/key-value.ts';
 import { claimsOf } from '#protocols/shared/kit/verify/claims.ts';
 import { diskOf, latestOf, memoryOf } from '#protocols/shared/kit/verify/records.ts';
 import type { DataCommand, WaitCommand } from '#protocols/primary-backup/node/commands.ts';
@@ -143,10 +150,12 @@ export function readEntry(
 /** The result of a command after the entries up to `index` and those in `also`. */
 function resultAfter({ base, entries }: Log, index: number, also: readonly number[], command: DataCommand): Plain {
   const { key } = command;
-  let row: Store = Object.hasOwn(base.store, key) ? { [key]: (base.store as Store)[key]! } : {};
+  const value = valueAt(base.store, key);
+  let row: Store = value === undefined ? {} : { [key]: value };
   for (const { index: at, command: other } of entries)
-    if ((at <= index || also.includes(at)) && isKeyValue(other) && other.key === key) [row] = execute(row, other);
-  return execute(row, command)[1];
+    if ((at <= index || also.includes(at)) && isKeyValue(other) && other.key === key)
+      [row] = executeOnObject(row, other);
+  return executeOnObject(row, command)[1];
 }
 
 /** Errant rows do not come from the log, and an entry that has been compacted away cannot be checked any more. */
@@ -167,10 +176,10 @@ function followsFromLog(moment: ClusterMoment, { log, errant }: ServerState, op:
 }
 
 /** WAIT may count only the replicas that have had the writes of the client's connection to this primary. */
-function mostReplicas(observed: Evidence, own: readonly Relied[], world: ClusterWorld, state: ServerState, op: OpId) {
+function mostReplicas(observed: Evidence, own: KeyTable<Relied>, world: ClusterWorld, state: ServerState, op: OpId) {
   const client = world.nodes[clientOf(op)]!.state;
   const offset = client?.kind === 'client' ? client.offset : 0;
-  const writes = own.filter(
+  const writes = Object.values(toObject(own)).filter(
     (write) => clientOf(write.op) === clientOf(op) && write.branch === state.branch && write.index <= offset,
   );
   const hasAll = (node: NodeId) => writes.every((write) => hasHeld(observed, world, node, write, false));
@@ -178,12 +187,12 @@ function mostReplicas(observed: Evidence, own: readonly Relied[], world: Cluster
 }
 
 /** A successful response that is not the result of the log at the position where the server has executed the request. */
-export function wrongReply(moment: ClusterMoment, state: ServerState, observed: Evidence, own: Record<string, Relied>) {
+export function wrongReply(moment: ClusterMoment, state: ServerState, observed: Evidence, own: KeyTable<Relied>) {
   for (const effect of moment.effects) {
     if (effect.type !== 'send' || effect.message.type !== 'ClientReply' || effect.message.status !== 'ok') continue;
     const op = `${effect.to}.${effect.message.seq}`;
     const isWait = (commandOf(moment.world, op) as WaitCommand | null)?.op === 'WAIT';
-    if (isWait && Number(effect.message.result) > mostReplicas(observed, Object.values(own), moment.world, state, op))
+    if (isWait && Number(effect.message.result) > mostReplicas(observed, own, moment.world, state, op))
       return { node: state.env.self, op, command: 'WAIT' };
     if (!followsFromLog(moment, state, op, effect.message.result))
       return { node: state.env.self, op, command: keyValueText(commandOf(moment.world, op)) };

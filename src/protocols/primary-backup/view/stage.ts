@@ -1,6 +1,7 @@
 /** Primary-backup replication on the stage: the data that each server shows, and the entries that it has not applied. */
+import { toObject, type KeyTable } from '#base/key-table.ts';
 import type { Label, NodeSummary, ShownValue } from '#model/stage-view.ts';
-import { execute, isKeyValue, type Store } from '#protocols/shared/client/node/key-value.ts';
+import { execute, isKeyValue } from '#protocols/shared/client/node/key-value.ts';
 import { isClientAnswer, isClientCall } from '#protocols/shared/client/node/wire.ts';
 import { changeLabel, clientMessageLabel, keyValueOperations } from '#protocols/shared/client/view/stage.ts';
 import { latestOf, memoryOf } from '#protocols/shared/kit/verify/records.ts';
@@ -33,7 +34,7 @@ export const primaryBackupStageView = defineStageView<State, Message, Durable, O
       const status =
         state?.blocked ?? (state?.degraded === true ? 'degraded' : state?.waiting.length ? 'waiting' : null);
       return {
-        values: replicaValues(words, dataOf(state ?? { store: storeOf(log), errant: server.errant }), labels),
+        values: replicaValues(words, toObject(dataOf(state ?? { store: storeOf(log), errant: server.errant })), labels),
         note: status === null ? '' : strings.notes[status],
         ...counterOf(state),
       };
@@ -69,9 +70,6 @@ function counterOf(state: ServerState | null): Pick<NodeSummary, 'counter'> {
 }
 
 /** The data that a server which is down would have after a restart. */
-function storeOf({ base, entries }: Log): Store {
-  return entries.reduce(
-    (store, { command }) => (isKeyValue(command) ? execute(store, command)[0] : store),
-    base.store as Store,
-  );
+function storeOf({ base, entries }: Log): KeyTable<string> {
+  return entries.reduce((store, { command }) => (isKeyValue(command) ? execute(store, command)[0] : store), base.store);
 }

@@ -1,9 +1,10 @@
 /** How servers, clients and messages are shown, the commands in their menus, and the tables of the State tab. */
+import { toObject } from '#base/key-table.ts';
 import type { Field, TablePanel } from '#model/panels.ts';
 import type { Plain } from '#model/protocol.ts';
 import type { MessageView, NodeView, View } from '#model/view.ts';
 import type { NodeRecord } from '#model/world.ts';
-import { keyValueText, type Store } from '#protocols/shared/client/node/key-value.ts';
+import { keyValueText } from '#protocols/shared/client/node/key-value.ts';
 import { clientView } from '#protocols/shared/client/view/view.ts';
 import { latestOf, memoryOf } from '#protocols/shared/kit/verify/records.ts';
 import { messageViews } from '#protocols/shared/kit/view/message-view.ts';
@@ -57,7 +58,7 @@ function serverView(record: ServerRecord, strings: ViewStrings): NodeView {
   const memory = {
     synced: String(synced),
     applied: String(applied),
-    store: contentsText(dataOf(state), strings.none),
+    store: contentsText(toObject(dataOf(state)), strings.none),
     link: role === 'replica' ? strings.links[link] : undefined,
   };
   return {
@@ -152,11 +153,11 @@ export const messageView: (message: Message, strings: PrimaryBackupStrings) => M
   fields: {
     entries: (entries: readonly Entry[], { none }) => spanOf(entries) || none,
     history: (history: readonly Branch[], strings) => history.map(strings.branch).join(', ') || strings.none,
-    log: (log: Log, strings) => strings.snapshot(contentsText(log.base.store as Store, strings.none), log.base.index),
+    log: (log: Log, strings) => strings.snapshot(contentsText(toObject(log.base.store), strings.none), log.base.index),
     base: (base: Log['base'] | number, strings) =>
       typeof base === 'number'
         ? String(base)
-        : strings.snapshot(contentsText(base.store as Store, strings.none), base.index),
+        : strings.snapshot(contentsText(toObject(base.store), strings.none), base.index),
     seen: stampText,
     stamp: stampText,
     last: ({ epoch, index }: Candidate, strings) => strings.position(index, epoch),
@@ -195,7 +196,7 @@ export function primaryBackupReport(record: ServerRecord): { readonly [field: st
     state === null
       ? {}
       : {
-          store: dataOf(state),
+          store: toObject(dataOf(state)),
           ...(errantKeys(state).length > 0 && { errant: errantKeys(state) }),
           ...(state.leaving && { pending: state.leaving.kind }),
           ...(blocked && { blocked }),

@@ -87,7 +87,7 @@ function transferTo(state: ServerState, target: NodeId | null, clock: Millis) {
  */
 export function withStore(member: RaftState, store: object): RaftState {
   const state = member as ServerState;
-  return { ...state, machine: { ...state.machine, store } } as RaftState;
+  return { ...state, machine: { ...state.machine, store: store as never } } as RaftState;
 }
 
 /**

@@ -2,6 +2,7 @@
  * Runs Raft under random faults. There must never be two leaders in a term, conflicting logs, or different states at
  * the same index, and the cluster must recover once the faults end.
  */
+import { toObject } from '#base/key-table.ts';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { canonical } from '#base/fingerprint.ts';
@@ -151,8 +152,8 @@ test('a single-server cluster elects itself', () => {
     role: 'leader',
     currentTerm: 1,
     commitIndex: 3,
-    machine: { store: { x: '1' } },
   });
+  expect(toObject((world.nodes['n1']!.state as ServerState).machine.store)).toEqual({ x: '1' });
   expect(world.nodes['c1']!.state).toMatchObject({ current: null, operations: 2 });
 });
 

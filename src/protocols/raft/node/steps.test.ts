@@ -4,6 +4,7 @@
  */
 import { readdirSync } from 'node:fs';
 import { test } from 'vitest';
+import { toObject } from '#base/key-table.ts';
 import type { Plain } from '#model/protocol.ts';
 import type { NodeRecord } from '#model/world.ts';
 import { cluster } from '#testing/cluster.ts';
@@ -46,7 +47,7 @@ function nodeLine({ status, state, durable, error }: NodeRecord<State, Durable>)
     state;
   const base = snapshot.lastIndex === 0 ? '' : ` snapshot ${snapshot.lastIndex}`;
   const members = configIndex === 0 ? '' : ` config ${configText(config)}`;
-  return `${role} term ${currentTerm} vote ${votedFor}${base} log ${logText(log, synced)} commit ${commitIndex} applied ${lastApplied} ${JSON.stringify(machine.store)}${members}`;
+  return `${role} term ${currentTerm} vote ${votedFor}${base} log ${logText(log, synced)} commit ${commitIndex} applied ${lastApplied} ${JSON.stringify(toObject(machine.store))}${members}`;
 }
 
 function logText({ base, entries }: Log, synced = Infinity): string {

@@ -1,4 +1,5 @@
 /** The views of Raft's messages: a label for each type, with the field names from the paper. */
+import { toObject } from '#base/key-table.ts';
 import type { CommandTexts } from '#protocols/shared/kit/view/group.ts';
 import { messageViews } from '#protocols/shared/kit/view/message-view.ts';
 import { configText, entryText } from '#protocols/raft/node/log.ts';
@@ -41,7 +42,7 @@ export const messageView = messageViews<Message, ViewStrings>({
   fields: {
     entries: (entries: readonly Entry[]) => entriesText(entries),
     snapshot: ({ lastIndex, lastTerm, config, machine }: Snapshot) =>
-      `≤${lastIndex} (${lastTerm}) · ${configText(config)} · ${writeValue('store', machine.store)}`,
+      `≤${lastIndex} (${lastTerm}) · ${configText(config)} · ${writeValue('store', toObject(machine.store))}`,
   },
   titleOf: (field, message) => (isUnused(field, message) ? null : field === 'granted' ? 'voteGranted' : field),
   epoch: (message) => ('term' in message ? message.term : null),

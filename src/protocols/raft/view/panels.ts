@@ -1,4 +1,5 @@
 /** Raft's panels: the log grid with its commit line, follower progress, sessions and state machines. */
+import { toObject } from '#base/key-table.ts';
 import type { LogCell, LogPanel, LogRow, Panel, TablePanel, Tone } from '#model/panels.ts';
 import { ruleOn } from '#protocols/raft/node/rules.ts';
 import { keyValueLabel, type KeyValueCommand } from '#protocols/shared/client/node/key-value.ts';
@@ -98,7 +99,9 @@ function storesPanel(world: RaftWorld, strings: ViewStrings): TablePanel {
     const snapshot = writtenOf(record)?.snapshot;
     const applied = state?.lastApplied ?? snapshot?.lastIndex;
     const store = (state ?? snapshot)?.machine.store;
-    return store === undefined ? [] : [{ node, cells: [node, String(applied), contentsText(store, strings.none)] }];
+    return store === undefined
+      ? []
+      : [{ node, cells: [node, String(applied), contentsText(toObject(store), strings.none)] }];
   });
   return tablePanel(strings, 'stores', ['server', 'applied', 'contents'], rows);
 }

@@ -1,4 +1,5 @@
 /** Reports a server or client for the command line and exports, with the field names from the paper. */
+import { toObject } from '#base/key-table.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { clientReport } from '#protocols/shared/kit/view/report.ts';
 import type { RaftObserved } from '#protocols/raft/verify/observer.ts';
@@ -32,7 +33,7 @@ export const raftReport: Report = (record) => {
     snapshot: lastIndex === 0 ? null : { index: lastIndex, term: lastTerm },
     commitIndex: state?.commitIndex ?? lastIndex,
     lastApplied: state?.lastApplied ?? lastIndex,
-    stateMachine: (state?.machine ?? machine).store,
+    stateMachine: toObject((state?.machine ?? machine).store),
     configuration: configText(state?.config ?? configAt(log, snapshot, Infinity).config),
   };
 };

@@ -1,4 +1,5 @@
 /** Raft on the stage: each server's term and store, and the votes, copies or replies that it is counting. */
+import { toObject } from '#base/key-table.ts';
 import type { NodeSummary } from '#model/stage-view.ts';
 import type { Plain } from '#model/protocol.ts';
 import { isClientAnswer, isClientCall } from '#protocols/shared/client/node/wire.ts';
@@ -30,7 +31,7 @@ export const raftStageView = defineStageView<State, Message, Durable, RaftObserv
       const applied = state?.lastApplied ?? snapshot.lastIndex;
       const unapplied = log.entries.filter(({ index }) => index > applied);
       const labels = unapplied.map((entry) => entryLabel(words, entry, labelOf));
-      const values = replicaValues(words, (state ?? snapshot).machine.store, labels);
+      const values = replicaValues(words, toObject((state ?? snapshot).machine.store), labels);
       if (state === null) return { values };
       // A removed server may never receive the entry that removes it.
       const memberships = configs.map(({ config }) => membersOf(config).includes(node));

@@ -1,4 +1,5 @@
 /** Raft's view: the role and votes of each node, and the labels on messages. */
+import { toObject } from '#base/key-table.ts';
 import type { Field } from '#model/panels.ts';
 import type { NodeView, View } from '#model/view.ts';
 import type { CommandTexts } from '#protocols/shared/kit/view/group.ts';
@@ -75,7 +76,7 @@ function memoryFields(state: ServerState, strings: ViewStrings): readonly Field[
     lastApplied: String(lastApplied),
     synced: String(synced),
     config: configText(config),
-    store: JSON.stringify(machine.store),
+    store: JSON.stringify(toObject(machine.store)),
     heardAt: millis(heardAt),
     votes: votes?.granted.join(', '),
     termStart: leading?.termStart.toString(),

@@ -2,7 +2,7 @@
 import { withField, withLast } from '#base/copies.ts';
 import { getOwn } from '#base/own.ts';
 import type { Draft, Millis, OpId } from '#model/protocol.ts';
-import { execute, type Store } from '#protocols/shared/client/node/key-value.ts';
+import { executeOnObject, type Store } from '#protocols/shared/client/node/key-value.ts';
 import type { Archive, Backup, Change, Database, History, Log, Segment, Target, WalRecord } from './state.ts';
 
 /** Stands before the first record of every log. */
@@ -59,7 +59,7 @@ function withKey<T>(record: { readonly [key: string]: T }, key: string, value: T
 
 export function applyChange(rows: Store, change: Change): Store {
   if (change.type === 'put') return withKey(rows, change.key, change.value);
-  if (change.type === 'delete') return execute(rows, { op: 'delete', key: change.key })[0];
+  if (change.type === 'delete') return executeOnObject(rows, { op: 'delete', key: change.key })[0];
   return change.type === 'delete-all' ? {} : rows;
 }
 

@@ -3,7 +3,7 @@ import { withTornSteps } from '#checks/fuzz/torn.ts';
 import { play } from '#kernel/replay.ts';
 import type { RandomTest } from '#model/random-test.ts';
 import type { OpId, Plain } from '#model/protocol.ts';
-import { execute, isKeyValue, mutates, type Store } from '#protocols/shared/client/node/key-value.ts';
+import { executeOnObject, isKeyValue, mutates, type Store } from '#protocols/shared/client/node/key-value.ts';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { randomZab } from '#protocols/zab/verify/random-tests.ts';
@@ -72,7 +72,7 @@ function replayed({ asked, zxids }: Witness): {
     .map(([op, zxid]) => {
       const { command } = asked.get(op)!;
       if (!isKeyValue(command)) throw new Error(`${op} is no command of the store`);
-      const [next, result] = execute(store, command);
+      const [next, result] = executeOnObject(store, command);
       store = next;
       results.set(op, result);
       return [zxid, next] as const;

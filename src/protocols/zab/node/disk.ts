@@ -3,6 +3,7 @@
  * (SyncRequestProcessor.java). A snapshot taken while transactions continue is fuzzy (ZooKeeper, USENIX ATC 2010,
  * §4.3). It is named after the last transaction delivered before it began, and recovery replays the log from there.
  */
+import { EMPTY_TABLE, keyAfter, keyCount, valueAt, withValue } from '#base/key-table.ts';
 import type { Machine } from '#protocols/shared/client/node/machine.ts';
 import { withLastWrites } from './client-order.ts';
 import { lacks } from './corrections.ts';
@@ -93,8 +94,8 @@ export function snapshotIfDue(turn: ServerTurn): void {
   // @why snapshot-begun snapshot-taken @as number
   if (delivered < Math.min(turn.numberSetting('snapshotEvery'), LONGEST_SNAPSHOT_INTERVAL)) return;
   if (!booleanSetting(env, 'fuzzySnapshots')) return keepSnapshot(turn, { zxid, machine, through: zxid });
-  turn.note('snapshot-begun', { zxid, keys: Object.keys(machine.store).length });
-  turn.state.copying = { zxid, machine: { store: {}, sessions: machine.sessions }, key: null };
+  turn.note('snapshot-begun', { zxid, keys: keyCount(machine.store) });
+  turn.state.copying = { zxid, machine: { store: EMPTY_TABLE, sessions: machine.sessions }, key: null };
   turn.setTimer('snapshot', turn.numberSetting('snapshotPause'));
 }
 
@@ -106,15 +107,13 @@ export function onSnapshotTimer(turn: ServerTurn): void {
   const { copying, machine, lastCommitted } = turn.state;
   if (copying === null) return;
   const { zxid, key: last, machine: copy } = copying;
-  const key = Object.keys(machine.store)
-    .sort()
-    .find((next) => last === null || next > last);
+  const key = keyAfter(machine.store, last);
   // @why snapshot-taken
   if (key === undefined) {
     turn.state.copying = null;
     return keepSnapshot(turn, { zxid, machine: copy, through: lastCommitted });
   }
-  const store = { ...copy.store, [key]: machine.store[key]! };
+  const store = withValue(copy.store, key, valueAt(machine.store, key)!);
   turn.state.copying = { zxid, key, machine: { store, sessions: copy.sessions } };
   turn.setTimer('snapshot', turn.numberSetting('snapshotPause'));
 }

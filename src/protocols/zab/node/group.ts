@@ -4,6 +4,7 @@
  * changed, the result and the events. Snapshots are not fuzzy, because the embedding protocol may read the state
  * machine at any time.
  */
+import { toObject } from '#base/key-table.ts';
 import type { Application } from '#model/application.ts';
 import type { Env, Plain } from '#model/protocol.ts';
 import type { ClientMessage } from '#protocols/shared/client/node/wire.ts';
@@ -88,10 +89,11 @@ function prepare(turn: ServerTurn, command: Plain, { application }: Embedding): 
   const { env, leading } = turn.state;
   const zxid = nextZxid(turn);
   if (zxid === null) return;
-  const before = leading!.prepared.store;
-  const { state, result, events } = application.apply(before, command, zxid, env);
-  const fields = Object.fromEntries(Object.entries(state).filter(([key, value]) => value !== before[key]));
-  const removed = Object.keys(before).filter((key) => !Object.hasOwn(state, key));
+  const { store } = leading!.prepared;
+  const { state, result, events } = application.apply(store, command, zxid, env);
+  const [before, after] = [toObject(store), toObject(state)];
+  const fields = Object.fromEntries(Object.entries(after).filter(([key, value]) => value !== before[key]));
+  const removed = Object.keys(before).filter((key) => !Object.hasOwn(after, key));
   const request = { client: null, session: null, seq: 0, command, result };
   propose(turn, { zxid, kind: 'change', fields, removed, events, text: application.text(command), ...request });
 }

@@ -1,6 +1,7 @@
 /** ZAB step by step: each file under `testdata/steps` is a phase of the protocol, as choices and their effects. */
 import { readdirSync } from 'node:fs';
 import { test } from 'vitest';
+import { toObject } from '#base/key-table.ts';
 import type { Plain } from '#model/protocol.ts';
 import type { NodeRecord } from '#model/world.ts';
 import { cluster } from '#testing/cluster.ts';
@@ -46,7 +47,7 @@ function nodeLine({ status, state, durable, error }: NodeRecord<State, Durable>)
   const { role, phase, round, vote, currentEpoch, acceptedEpoch, log, synced, lastCommitted, machine, snapshot } =
     state;
   const base = snapshot.zxid === 0 ? '' : ` snapshot ${zxidText(snapshot.zxid)}`;
-  return `${role} ${phase} round ${round} vote ${vote.leader} epochs ${currentEpoch}/${acceptedEpoch}${base} log ${logText(log, synced)} delivered ${zxidText(lastCommitted)} ${JSON.stringify(machine.store)}`;
+  return `${role} ${phase} round ${round} vote ${vote.leader} epochs ${currentEpoch}/${acceptedEpoch}${base} log ${logText(log, synced)} delivered ${zxidText(lastCommitted)} ${JSON.stringify(toObject(machine.store))}`;
 }
 
 function logText({ base, txns }: Log, synced = Infinity): string {

@@ -2,6 +2,7 @@
  * Commands become idempotent transactions, because a recovering server may replay the end of its log over a snapshot
  * that already contains it (ZooKeeper, USENIX ATC 2010, §4.1 and §4.3).
  */
+import { tableOf, toObject, valueAt, withoutValue, withValue, type KeyTable } from '#base/key-table.ts';
 import type { NodeId, Plain } from '#model/protocol.ts';
 import {
   execute,
@@ -67,7 +68,7 @@ export function prepareTxn(
   if (!isKeyValue(command) || command.op === 'get' || result === false) return { zxid, kind: 'error', ...request };
   const { op, key } = command;
   if (op === 'delete') return { zxid, kind: op, key, ...request };
-  return { zxid, kind: 'set', key, value: after[key]!, ...request };
+  return { zxid, kind: 'set', key, value: valueAt(after, key)!, ...request };
 }
 
 /** The transaction that opens a session and evicts the least recently used ones. */
@@ -91,17 +92,19 @@ export function applyTxn({ store, sessions }: Machine, txn: Txn): Machine {
 }
 
 /** The store after a transaction, and the result for its client. */
-function changed(store: Store, txn: Exclude<Txn, { readonly kind: 'session' }>): readonly [Store, Plain] {
+function changed(
+  store: KeyTable<string>,
+  txn: Exclude<Txn, { readonly kind: 'session' }>,
+): readonly [KeyTable<string>, Plain] {
   if (txn.kind === 'command') return isKeyValue(txn.command) ? execute(store, txn.command) : [store, null];
-  if (txn.kind === 'set') return [{ ...store, [txn.key]: txn.value }, txn.result];
+  if (txn.kind === 'set') return [withValue(store, txn.key, txn.value), txn.result];
   if (txn.kind === 'error') return [store, txn.result];
   if (txn.kind === 'change') {
-    const after = { ...store, ...txn.fields };
+    const after = { ...toObject(store), ...txn.fields };
     for (const key of txn.removed) delete after[key];
-    return [after, txn.result];
+    return [tableOf(after), txn.result];
   }
-  const { [txn.key]: _, ...rest } = store;
-  return [rest, txn.result];
+  return [withoutValue(store, txn.key), txn.result];
 }
 
 /** Formats a transaction for notes, panels and reports: `x ← 12`, `x ⌫`, `session c1` or `error: cas x 1 2`. */

@@ -1,3 +1,4 @@
+import { valueAt } from '#base/key-table.ts';
 import { describe, expect, test } from 'vitest';
 import { contactsOf } from '#model/reach.ts';
 import { parsePlan } from '#model/text.ts';
@@ -150,7 +151,7 @@ const CLAIMS: readonly Claim<ServerState>[] = [
   ],
   [
     `${NODES} learns? that x = (\\d+) is committed`,
-    ({ during }, nodes, value) => forAll(during, nodes, (s) => s.machine.store['x'] === value),
+    ({ during }, nodes, value) => forAll(during, nodes, (s) => valueAt(s.machine.store, 'x') === value),
   ],
   [
     `${NODES} (?:loses?|ha(?:s|ve) heard nothing|gives? up)[^.]* starts? an election`,

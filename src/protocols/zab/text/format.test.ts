@@ -1,3 +1,4 @@
+import { toObject } from '#base/key-table.ts';
 import type { Env, Plain } from '#model/protocol.ts';
 import { describe, expect, test } from 'vitest';
 import { format } from './format.ts';
@@ -29,8 +30,9 @@ test('a full disk turns commands into changes and builds the snapshot from them'
   expect(disk).toMatchObject({
     acceptedEpoch: 4,
     currentEpoch: 3,
-    snapshot: { zxid: zxidOf(1, 2), machine: { store: { x: 'ab' } } },
+    snapshot: { zxid: zxidOf(1, 2) },
   });
+  expect(toObject(disk.snapshot.machine.store)).toEqual({ x: 'ab' });
   expect(log).toMatchObject({
     base: zxidOf(1, 1),
     txns: [{ zxid: zxidOf(1, 2), kind: 'set', value: 'ab' }, { zxid: zxidOf(1, 3) }],

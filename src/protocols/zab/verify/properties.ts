@@ -1,5 +1,5 @@
 /** All properties of ZAB, checked at every event. The most widely relevant come first. */
-import { getOwn } from '#base/own.ts';
+import { valueAt } from '#base/key-table.ts';
 import { at, items } from '#base/sequence.ts';
 import { exemptionOf } from '#model/property.ts';
 import type { Params } from '#model/protocol.ts';
@@ -173,7 +173,7 @@ const PROPERTIES = {
       );
       const key = other === undefined ? null : differingKey(machine.store, other.machine.store);
       if (other === undefined || key === null) return findWrongData(reference, own.env.self, zxid, machine.store);
-      const [value = null, otherValue = null] = [getOwn(machine.store, key), getOwn(other.machine.store, key)];
+      const [value = null, otherValue = null] = [valueAt(machine.store, key), valueAt(other.machine.store, key)];
       return { node: own.env.self, other: other.env.self, zxid, key, value, otherValue };
     }),
     ({ node, command }, _observed, { nodes }) => {

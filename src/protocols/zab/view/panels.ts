@@ -1,4 +1,5 @@
 /** ZAB's panels: histories and their synchronisation, phases and votes, the leader's state, and stale reads. */
+import { toObject } from '#base/key-table.ts';
 import { joinPhrases } from '#base/prose.ts';
 import type { Panel, Statement, StatementsPanel, TableCell, Field, PhasePanel, PhaseRow } from '#model/panels.ts';
 import type { Moment } from '#model/world.ts';
@@ -171,7 +172,13 @@ function machinesPanel(world: ZabWorld, strings: ViewStrings) {
     const snapshot = latest.snapshot.through === NO_ZXID ? strings.none : snapshotText(latest.snapshot, strings);
     return {
       node,
-      cells: [node, delivered, contentsText(store, strings.none), snapshot, clients.join(', ') || strings.none],
+      cells: [
+        node,
+        delivered,
+        contentsText(toObject(store), strings.none),
+        snapshot,
+        clients.join(', ') || strings.none,
+      ],
     };
   });
   return tablePanel(strings, 'machines', ['server', 'delivered', 'contents', 'snapshot', 'sessions'], rows);

@@ -1,4 +1,5 @@
 /** Reports a server or client for the command line and exports, using the field names in ZooKeeper's code. */
+import { toObject } from '#base/key-table.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { clientReport } from '#protocols/shared/kit/view/report.ts';
 import { zabCommands } from '#protocols/zab/text/commands.ts';
@@ -44,6 +45,6 @@ export const zabReport: Report = (record) => {
     logicalclock: state?.round ?? null,
     vote: state === null ? null : { ...state.vote, zxid: zxidText(state.vote.zxid) },
     leader: state?.role === 'LEADING' ? state.env.self : (state?.following?.leader ?? null),
-    stateMachine: state?.machine.store ?? snapshot.machine.store,
+    stateMachine: toObject((state ?? snapshot).machine.store),
   };
 };

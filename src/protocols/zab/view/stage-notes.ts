@@ -1,6 +1,6 @@
 /** The line beside a server that names what the History panel cannot show. An ordinary election or write has none. */
+import { valueAt } from '#base/key-table.ts';
 import { items } from '#base/sequence.ts';
-import { getOwn } from '#base/own.ts';
 import { differingKey } from '#protocols/shared/client/verify/reference-store.ts';
 import type { EmittedNote } from '#protocols/shared/kit/view/stage.ts';
 import { txnAt } from '#protocols/zab/node/history.ts';
@@ -77,7 +77,7 @@ function valueNote({ state: { phase, lastCommitted, machine }, world, strings }:
   const [key] = serversUp(world)
     .filter((other) => other.phase === phase && other.lastCommitted === lastCommitted)
     .flatMap((other) => differingKey(machine.store, other.machine.store) ?? []);
-  return key === undefined ? undefined : strings.hasValue(key, getOwn(machine.store, key));
+  return key === undefined ? undefined : strings.hasValue(key, valueAt(machine.store, key));
 }
 
 function diskNote({ state: { snapshot, acceptedEpoch, lastCommitted, disk }, strings }: Context): string | undefined {

@@ -1,4 +1,5 @@
 /** ZAB on the stage: each server's role and epoch, its store, and the transactions that it has not applied yet. */
+import { toObject } from '#base/key-table.ts';
 import type { Plain } from '#model/protocol.ts';
 import type { Counter, Label } from '#model/stage-view.ts';
 import { readMode } from '#protocols/shared/client/node/key-value.ts';
@@ -36,7 +37,7 @@ export const zabStageView = defineStageView<State, Message, Durable, ZabObserved
       const { log, snapshot, currentEpoch } = latest;
       const applied = state?.lastProcessed ?? snapshot.zxid;
       const labels = log.txns.filter(({ zxid }) => zxid > applied).map((txn) => txnChange(words, txn));
-      const values = replicaValues(words, (state ?? snapshot).machine.store, labels);
+      const values = replicaValues(words, toObject((state ?? snapshot).machine.store), labels);
       if (state === null) return { values };
       const { role, phase, vote } = state;
       const epoch = currentEpoch === 0 ? '' : strings.epoch(currentEpoch);

@@ -1,4 +1,5 @@
 /** The view of ZAB: each server's role and fields. The text comes from a string table. */
+import { toObject } from '#base/key-table.ts';
 import type { Field } from '#model/panels.ts';
 import type { NodeView, View } from '#model/view.ts';
 import { downNode, titled, viewOf } from '#protocols/shared/kit/view/view.ts';
@@ -103,7 +104,7 @@ function memoryFields(state: ServerState, { fields, roles, votes, none }: ViewSt
       (leading.outstanding.map(({ txn, acks }) => `${zxidText(txn.zxid)}: ${list(acks)}`).join(' · ') || none),
     syncs:
       leading?.syncs.map(({ client, seq, after }) => `${client}.${seq} > ${zxidText(after)}`).join(', ') || undefined,
-    store: JSON.stringify(state.machine.store),
+    store: JSON.stringify(toObject(state.machine.store)),
     waiting:
       waiting
         .map(({ client, seq, command }) =>

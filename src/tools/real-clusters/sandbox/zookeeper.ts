@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { connect } from 'node:net';
 import { text } from 'node:stream/consumers';
 import type { Plain } from '#model/protocol.ts';
-import { execute, readMode, type KeyValueCommand } from '#protocols/shared/client/node/key-value.ts';
+import { executeOnObject, readMode, type KeyValueCommand } from '#protocols/shared/client/node/key-value.ts';
 import { describeData, NOT_SERVING, type Job, type ServerReport } from './job.ts';
 import { inspectorOf, RequestError, type Caller, type Product } from './product.ts';
 import { waitUntil, type Server } from './server.ts';
@@ -168,7 +168,7 @@ async function readAll(session: Session): Promise<string> {
 /** Reads the znode locally, and then sends one transaction that fails if that read was stale. */
 async function write(session: Session, path: string, command: KeyValueCommand): Promise<Plain> {
   const old = await read(session, path);
-  const [store, result] = execute(old === null ? {} : { [command.key]: old.value }, command);
+  const [store, result] = executeOnObject(old === null ? {} : { [command.key]: old.value }, command);
   const [value] = Object.values(store);
   const send = () => {
     if (value === undefined) return session.call('delete', path, old?.version ?? IMPOSSIBLE_VERSION);

@@ -2,6 +2,7 @@
  * The replicated key-value store and its sequential specification. The nodes and the checker use the same function to
  * execute commands.
  */
+import { EMPTY_TABLE, valueAt, withoutValue, withValue, type KeyTable } from '#base/key-table.ts';
 import { getOwn } from '#base/own.ts';
 import type { Application } from '#model/application.ts';
 import type { Spec } from '#model/spec.ts';
@@ -27,42 +28,64 @@ export type KeyValueCommand =
   | { readonly op: 'cas'; readonly key: string; readonly old: string; readonly new: string }
   | { readonly op: 'delete'; readonly key: string };
 
+/** The form in which users and the specification see a store. Servers keep theirs in a `KeyTable`. */
 export type Store = { readonly [key: string]: string };
 
 /**
- * Executes a command. The result is the value or null for get, null for put and append, whether it swapped for cas, and
- * whether the key existed for delete.
+ * What a command writes to a key that has the value `was`: a value, null to delete it, or undefined for nothing. The
+ * result is the value or null for get, null for put and append, whether it swapped for cas, and whether the key existed
+ * for delete.
  */
-export function execute(store: Store, command: KeyValueCommand): readonly [next: Store, result: Plain] {
-  const was = getOwn(store, command.key) ?? null;
+function evaluate(
+  was: string | null,
+  command: KeyValueCommand,
+): readonly [written: string | null | undefined, result: Plain] {
   switch (command.op) {
     case 'get':
-      return [store, was];
+      return [undefined, was];
     case 'put':
-      return [{ ...store, [command.key]: command.value }, null];
+      return [command.value, null];
     case 'append':
-      return [{ ...store, [command.key]: (was ?? '') + command.value }, null];
+      return [(was ?? '') + command.value, null];
     case 'cas':
-      return was === command.old ? [{ ...store, [command.key]: command.new }, true] : [store, false];
-    case 'delete': {
-      const { [command.key]: _, ...others } = store;
-      return was === null ? [store, false] : [others, true];
-    }
+      return was === command.old ? [command.new, true] : [undefined, false];
+    case 'delete':
+      return was === null ? [undefined, false] : [null, true];
   }
+}
+
+export function execute(
+  store: KeyTable<string>,
+  command: KeyValueCommand,
+): readonly [next: KeyTable<string>, result: Plain] {
+  const { key } = command;
+  const [written, result] = evaluate(valueAt(store, key) ?? null, command);
+  if (written === undefined) return [store, result];
+  return [written === null ? withoutValue(store, key) : withValue(store, key, written), result];
+}
+
+/** Like `execute`, but a write copies the whole store. */
+export function executeOnObject(store: Store, command: KeyValueCommand): readonly [next: Store, result: Plain] {
+  const { key } = command;
+  const [written, result] = evaluate(getOwn(store, key) ?? null, command);
+  if (written === undefined) return [store, result];
+  if (written !== null) return [{ ...store, [key]: written }, result];
+  const { [key]: _, ...others } = store;
+  return [others, result];
 }
 
 /** Admin commands leave the store unchanged and return null. */
 export const spec: Spec = {
   initial: {},
-  apply: (state, command) => (isKeyValue(command) ? execute(state as Store, command) : [state, null]),
+  apply: (state, command) => (isKeyValue(command) ? executeOnObject(state as Store, command) : [state, null]),
   touches: (command) => (isKeyValue(command) ? [command.key] : []),
   reads: (command) => !mutates(command),
   store: 'key-value',
 };
 
 /** The default application that Raft, Multi-Paxos and ZAB replicate. */
-export const keyValueStore: Application<Store, unknown> = {
-  initial: () => ({}),
+export const keyValueStore: Application<KeyTable<string>, unknown> = {
+  initial: () => EMPTY_TABLE,
   apply(store, command) {
     const [state, result] = isKeyValue(command) ? execute(store, command) : [store, null];
     return { state, result, events: [] };

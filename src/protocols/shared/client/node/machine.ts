@@ -4,9 +4,10 @@
  * Replication Revisited §4.1). All servers evict the same session, the least recently used one. The log therefore needs
  * no clock.
  */
+import { flattened, isLargeTable, type KeyTable } from '#base/key-table.ts';
+import { cachedPerObject } from '#base/maps.ts';
 import type { Application } from '#model/application.ts';
 import type { Env, NodeId, Plain } from '#model/protocol.ts';
-import type { Store } from './key-value.ts';
 import type { RefusalCode } from './refusal-codes.ts';
 import type { ClientAnswer } from './wire.ts';
 
@@ -18,7 +19,7 @@ export type Session = { readonly client: NodeId; readonly seq: number; readonly 
 
 export type Machine = {
   /** The state of the application. In a group it has another type, which only `kit/node/group.ts` knows. */
-  readonly store: Store;
+  readonly store: KeyTable<string>;
   readonly sessions: { readonly [session: number]: Session };
   /** Each client's latest admin command. These need no session, so they are never evicted. Absent until the first. */
   readonly admin?: readonly AdminOutcome[];
@@ -58,12 +59,20 @@ export function adminReply({ seq, refusal }: AdminOutcome): ClientAnswer {
 
 /** The part of a server's turn that is needed to execute commands. */
 export interface Executor {
-  readonly application: Application<Store, unknown>;
+  readonly application: Application<KeyTable<string>, unknown>;
   readonly state: { readonly env: Env };
 }
 
 export function initialMachine(application: Executor['application'], env: Env): Machine {
   return { store: application.initial(env), sessions: {} };
+}
+
+/** A snapshot may be sent many times. */
+const flatMachine = cachedPerObject((machine: Machine): Machine => ({ ...machine, store: flattened(machine.store) }));
+
+/** A snapshot in the form in which a message carries it. */
+export function serialised<S extends { readonly machine: Machine }>(snapshot: S): S {
+  return isLargeTable(snapshot.machine.store) ? { ...snapshot, machine: flatMachine(snapshot.machine) } : snapshot;
 }
 
 /**

@@ -1,8 +1,10 @@
+import { EMPTY_TABLE, tableOf, toObject } from '#base/key-table.ts';
 import fc from 'fast-check';
 import { keyValueCommands as language } from './key-value.ts';
 import { describe, expect, test } from 'vitest';
 import {
   execute,
+  executeOnObject,
   isKeyValue,
   mutates,
   readMode,
@@ -55,7 +57,7 @@ describe('the store', () => {
         const [next, result] = execute(store, language.parse(text) as KeyValueCommand);
         return { store: next, results: [...results, result] };
       },
-      { store: {}, results: [] },
+      { store: EMPTY_TABLE, results: [] },
     );
 
   test('returns the specified result for each command', () => {
@@ -72,18 +74,19 @@ describe('the store', () => {
       'append y 3',
     ]);
     expect(results).toEqual([null, null, null, '12', false, true, '9', true, false, null]);
-    expect(store).toEqual({ y: '3' });
+    expect(toObject(store)).toEqual({ y: '3' });
   });
 
   test('cas fails on a missing key, and Object.prototype keys count as missing', () => {
     expect(run(['cas x null 1', 'get constructor', 'delete toString']).results).toEqual([false, null, false]);
   });
 
-  test('does not mutate its input', () => {
+  test('has the same effect on an object and on a table, and mutates neither', () => {
     fc.assert(
       fc.property(fc.dictionary(word, word), command, (store, one) => {
         const before = { ...store };
-        execute(store, one);
+        const [next, result] = execute(tableOf(store), one);
+        expect(executeOnObject(store, one)).toEqual([toObject(next), result]);
         expect(store).toEqual(before);
       }),
     );

@@ -3,9 +3,9 @@
  * embedder) stores the group's state in its own, passes it messages and timers, and performs its effects in order. `G`
  * is one member's state, `M` the messages, `D` the disk, and `S` and `E` the application's state and events.
  */
+import type { KeyTable } from '#base/key-table.ts';
 import type { Application } from '#model/application.ts';
 import type { Connections, Effect, Env, Input, Millis, NodeId, Plain, RuleId, Setting, Step } from '#model/protocol.ts';
-import type { Store } from '#protocols/shared/client/node/key-value.ts';
 import type { Machine } from '#protocols/shared/client/node/machine.ts';
 import { isClientAnswer, type ClientMessage } from '#protocols/shared/client/node/wire.ts';
 
@@ -108,7 +108,7 @@ type LogInput<M> = Exclude<GroupInput<M>, { readonly type: 'request' }>;
 
 /** Extra context for a server's turn in a group: the application, and the commands that the turn has applied. */
 export interface Embedding {
-  readonly application: Required<Application<Store, unknown>>;
+  readonly application: Required<Application<KeyTable<string>, unknown>>;
   readonly applied: Applied<unknown>[];
 }
 
@@ -127,8 +127,9 @@ export function groupOf<
 ): Group<G, M, D, S, E> {
   // The log never inspects the application's state, so its type is erased here and restored in `machine`.
   const application: Embedding['application'] = {
-    initial: (env) => given.initial((env as LogEnv).embedder) as Store,
-    apply: (state, command, index, env) => given.apply(state as S, command, index, (env as LogEnv).embedder) as never,
+    initial: (env) => given.initial((env as LogEnv).embedder) as never,
+    apply: (state, command, index, env) =>
+      given.apply(state as never, command, index, (env as LogEnv).embedder) as never,
     text: given.text ?? JSON.stringify,
   };
   const ready = ([group, effects]: Step<G, M | ClientMessage, D>, { applied }: Embedding): Ready<G, M, D, E> => ({
@@ -158,7 +159,7 @@ export function groupOf<
       ...group,
       env: { ...group.env, config: { ...group.env.config, ...overrides } },
     }),
-    machine: ({ machine }) => machine.store as S,
+    machine: ({ machine }) => machine.store as never,
   };
 }
 
