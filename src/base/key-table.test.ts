@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import { afterEach, describe, expect, test } from 'vitest';
+import { afterEach, describe, expect, expectTypeOf, test } from 'vitest';
 import { canonical } from './fingerprint.ts';
 import { KeyFilter } from './key-filter.ts';
 import {
@@ -102,19 +102,9 @@ describe('KeyTable', () => {
   });
 
   test('the compiler refuses to treat a table as an object', () => {
-    const misuses = (table: KeyTable<number>): readonly unknown[] => [
-      // @ts-expect-error A table is not an object.
-      Object.keys(table),
-      // @ts-expect-error A table is not an object.
-      Object.values(table),
-      // @ts-expect-error A table is not an object.
-      { ...table },
-      // @ts-expect-error A table is not an object.
-      table!['x'],
-      // @ts-expect-error A table is not an object.
-      getOwn(table!, 'x'),
-    ];
-    // This is the nonsense that it prevents.
-    expect(misuses(withValue(EMPTY_TABLE, 'x', 1))[0]).toEqual(['0', '1', '2']);
+    expectTypeOf<KeyTable<number>>().not.toExtend<Parameters<typeof Object.keys>[0]>();
+    expectTypeOf<NonNullable<KeyTable<number>>>().not.toExtend<Table<unknown>>();
+    // Only object types can be spread.
+    expectTypeOf<NonNullable<KeyTable<number>>>().toExtend<symbol>();
   });
 });
