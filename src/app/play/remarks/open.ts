@@ -22,14 +22,15 @@ import { remarkStrings } from './strings/en.ts';
 interface Options {
   /** The index of the run that is on screen, or null if that is none of the handout's. */
   readonly shown: number | null;
-  /** Otherwise the screen goes to the start of the first run. */
+  /** Otherwise the screen goes to the start of the run with the index `first`. */
   readonly keepsPlace: boolean;
+  readonly first?: number;
   /** Makes the user the author of this draft. */
   readonly draft?: string | null;
 }
 
 export async function showHandout(lab: Lab, saved: SavedHandout, options: Options): Promise<void> {
-  const { shown, keepsPlace, draft = null } = options;
+  const { shown, keepsPlace, first = 0, draft = null } = options;
   const { original, branch } = lab.store.getState();
   const runs = saved.runs.map(({ plugin, shared, remarks }, index): HandoutRun => {
     const id = newRunId();
@@ -42,7 +43,7 @@ export async function showHandout(lab: Lab, saved: SavedHandout, options: Option
   setHandout(lab, { title: saved.title, runs, index: shown ?? 0, isAuthor: draft !== null, draft });
   if (!keepsPlace) {
     controllerOf(lab).guide?.end();
-    return goToRun(lab, 0);
+    return goToRun(lab, first);
   }
   await placeRemarks(lab, runs[shown ?? 0]!);
   lookAhead(lab);

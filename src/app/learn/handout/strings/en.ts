@@ -17,7 +17,7 @@ const en = {
       start: 'Paxos chooses a single value, and needs no leader. This time, each side proposes its own value.',
       minority: 'n5 has two promises and needs three. It does not even get as far as asking the others to accept tea.',
       chosen: 'The larger side has chosen coffee. n4 and n5 do not know that yet.',
-      end: 'After the split, n5 found coffee in a promise and proposed it instead of tea. Any two majorities overlap, so it could not miss the chosen value.',
+      end: 'Once the network had healed, n5 found coffee in a promise and proposed it instead of tea. Any two majorities overlap, so it could not miss the chosen value.',
     },
     zab: {
       minority:
