@@ -44,7 +44,7 @@ const en = {
         agreement: 'A majority, on ZooKeeper’s log of writes',
         leader: 'The server with the latest history in a majority',
         crash: 'Another is elected, and first syncs a majority',
-        split: 'Only a majority commits, and a cut-off leader steps down',
+        split: 'Only a majority commits writes',
       },
       'two-phase': {
         agreement: 'Every participant, on committing a transaction',

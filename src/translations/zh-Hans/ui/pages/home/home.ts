@@ -44,7 +44,7 @@ export const table = translate<typeof homeStrings>('home', {
         agreement: '多数派就 ZooKeeper 的写入日志达成一致',
         leader: '多数派中事务历史最新的节点',
         crash: '选出新 Leader，它先与多数派同步',
-        split: '只有多数派能提交，被隔离的 Leader 会退位',
+        split: '只有多数派能提交写入',
       },
       'two-phase': {
         agreement: '所有参与者就提交事务达成一致',
