@@ -25,11 +25,11 @@ test('learning of an old decision does not count it again', () => {
   expect(costs(...many, decides(5), decides(101)).decided).toBe(101);
 });
 
-test('counts messages, their bytes and synced writes', () => {
-  const { sent, bytes, forcedWrites } = costs(
+test('counts messages and synced writes', () => {
+  const { sent, forcedWrites } = costs(
     { type: 'send', to: 'n2', message: { type: 'hello' } },
     { type: 'persist', durable: 1 },
     { type: 'write', durable: 2 },
   );
-  expect([sent, bytes, forcedWrites]).toEqual([1, '{"type":"hello"}'.length, 1]);
+  expect([sent, forcedWrites]).toEqual([1, 1]);
 });

@@ -1,12 +1,10 @@
-/** The cost of a run so far in messages, bytes and synced writes, computed from its moments. */
+/** The cost of a run so far in messages and synced writes, computed from its moments. */
 import type { Moment } from '#model/world.ts';
 
 export interface Costs {
   readonly sent: number;
   readonly delivered: number;
   readonly lost: number;
-  /** The length of the messages as JSON, counting each UTF-16 unit as one byte. */
-  readonly bytes: number;
   readonly forcedWrites: number;
   /** The number of distinct slots in `decides` facts. */
   readonly decided: number;
@@ -20,14 +18,13 @@ export interface Costs {
 /** At most this many slots are open at once, so any slot below the remembered ones has already been counted. */
 const REMEMBERED = 32;
 
-export const NO_COSTS: Costs = { sent: 0, delivered: 0, lost: 0, bytes: 0, forcedWrites: 0, decided: 0, slots: [] };
+export const NO_COSTS: Costs = { sent: 0, delivered: 0, lost: 0, forcedWrites: 0, decided: 0, slots: [] };
 
 export function addCosts(costs: Costs, moment: Moment): Costs {
-  let { sent, delivered, lost, bytes, forcedWrites, decided, slots } = costs;
+  let { sent, delivered, lost, forcedWrites, decided, slots } = costs;
   for (const effect of moment.effects) {
     if (effect.type === 'send') {
       sent += 1;
-      bytes += size(effect.message);
     } else if (effect.type === 'persist') {
       forcedWrites += 1;
     } else if (effect.type === 'fact' && effect.fact.type === 'decides' && isNewSlot(slots, effect.fact.slot)) {
@@ -37,7 +34,7 @@ export function addCosts(costs: Costs, moment: Moment): Costs {
   }
   lost += moment.losses.length;
   if (moment.packet !== null && moment.losses.every(({ packet }) => packet !== moment.packet)) delivered += 1;
-  return { sent, delivered, lost, bytes, forcedWrites, decided, slots };
+  return { sent, delivered, lost, forcedWrites, decided, slots };
 }
 
 /**
@@ -47,13 +44,4 @@ export function addCosts(costs: Costs, moment: Moment): Costs {
 export function isNewSlot(slots: readonly number[], slot: number): boolean {
   if (slot <= 0 || slots.includes(slot)) return false;
   return slots.length < REMEMBERED || slot > slots[0]!;
-}
-
-const sizes = new WeakMap<object, number>();
-
-function size(message: unknown): number {
-  if (message === null || typeof message !== 'object') return JSON.stringify(message)?.length ?? 0;
-  const known = sizes.get(message) ?? JSON.stringify(message).length;
-  sizes.set(message, known);
-  return known;
 }

@@ -70,13 +70,15 @@ function effectObjects({ moment, was, sent }: Event): readonly object[] {
         return [];
       case 'send': {
         const packets = sent[send++] ?? [];
-        return [{ type: 'send', packets: packets.map(({ id }) => id), to: effect.to, message: effect.message }];
+        return [
+          { type: 'send', packets: packets.map(({ id }) => id), to: effect.to, message: toPublic(effect.message) },
+        ];
       }
       case 'persist':
       case 'write': {
         const changed = difference(disk, effect.durable);
         disk = effect.durable;
-        return [{ type: effect.type, changed: JSON.parse(JSON.stringify(changed, tablesAsObjects)) as Plain }];
+        return [{ type: effect.type, changed: toPublic(changed) }];
       }
       case 'fact':
         return [{ type: 'fact', fact: effect.fact }];
@@ -85,6 +87,8 @@ function effectObjects({ moment, was, sent }: Event): readonly object[] {
     }
   });
 }
+
+const toPublic = (data: unknown): Plain => JSON.parse(JSON.stringify(data, tablesAsObjects)) as Plain;
 
 function diskOf(world: World, node: string): unknown {
   const record = world.nodes[node];

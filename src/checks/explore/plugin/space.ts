@@ -3,6 +3,7 @@
  * in-flight messages (net) and the remaining fault budgets (rest). Each step is computed once by the protocol's own
  * code in the kernel, and then cached.
  */
+import { tablesAsObjects } from '#base/key-table.ts';
 import { Memo } from '#checks/explore/memo.ts';
 import type { Column, Pool } from '#checks/explore/pool.ts';
 import type { ViolatedProperty, Space, Successors } from '#checks/explore/space.ts';
@@ -336,7 +337,7 @@ export class PluginSpace implements Space, Parts {
     const isOfPacket = (action & 3) !== NODE_EVENT;
     if (!isOfPacket && choice.type !== 'deliver') return print(choice);
     const packet = isOfPacket ? action >> 2 : this.steps.takenBy(action);
-    return `${print(choice)} ${JSON.stringify(this.cluster.packets.value(packet).message)}`;
+    return `${print(choice)} ${JSON.stringify(this.cluster.packets.value(packet).message, tablesAsObjects)}`;
   }
 
   breach(verdict: number): ViolatedProperty {

@@ -1,6 +1,7 @@
 /**
  * Turns a path of states into a replayable run, by taking the same steps in a real world and checking them as usual.
  */
+import { tablesAsObjects } from '#base/key-table.ts';
 import { checkMoment, initialCheckState, type Verdict } from '#checks/properties.ts';
 import { Successors } from '#checks/explore/space.ts';
 import { apply } from '#kernel/kernel.ts';
@@ -119,7 +120,7 @@ export function describeSteps({ protocol }: ProtocolPlugin, trace: Trace): reado
   return trace.script.map(([seq, , choice]) => {
     if (!('packet' in choice)) return print(choice);
     const { message } = moments[seq]!.world.packets.find(({ id }) => id === choice.packet)!;
-    return `${print(choice)} ${JSON.stringify(message)}`;
+    return `${print(choice)} ${JSON.stringify(message, tablesAsObjects)}`;
   });
 }
 

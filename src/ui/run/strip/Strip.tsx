@@ -7,6 +7,7 @@ import { useMemo, useRef } from 'react';
 import { keepsHistory, type Branch } from '#app/run/branch.ts';
 import { clusterOf } from '#app/plugins/plugin-view.ts';
 import { idleLinesAt } from '#app/run/idle-lines.ts';
+import { countSentBytes } from '#app/run/sent-bytes.ts';
 import type { NodeRecord } from '#model/world.ts';
 import { WordTips } from '#ui/shared/glossary/WordTips.tsx';
 import { lazyPart, LazyPart } from '#ui/shared/loading/lazy.tsx';
@@ -112,14 +113,14 @@ function Trouble({ now: { branch, cursor, world } }: { readonly now: Now }) {
   );
 }
 
-function Cost({ now: { costs } }: { readonly now: Now }) {
+function Cost({ now: { costs, branch, cursor } }: { readonly now: Now }) {
   const { costs: strings } = useStrings(stripStrings);
   const { bytes } = useStrings(measureStrings);
   const { sent, lost } = costs;
   return (
     <span className={styles.cost}>
       <span>{strings.messages(sent, lost)}</span>
-      <span>{strings.bytes(bytes(costs.bytes))}</span>
+      <span>{strings.bytes(bytes(countSentBytes(branch.moments, cursor)))}</span>
     </span>
   );
 }

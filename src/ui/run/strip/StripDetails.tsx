@@ -2,6 +2,7 @@
 import { isAttached, keepsHistory } from '#app/run/branch.ts';
 import { idleLinesAt } from '#app/run/idle-lines.ts';
 import { outcomeStrings } from '#app/narration/verdicts/strings/en.ts';
+import { countSentBytes } from '#app/run/sent-bytes.ts';
 import { withLabel } from '#base/prose.ts';
 import { items } from '#base/sequence.ts';
 import { GlossaryText } from '#ui/shared/glossary/GlossaryText.tsx';
@@ -120,22 +121,23 @@ function PropertyLine({
   );
 }
 
-function CostTable({ now: { costs, branch } }: { readonly now: Now }) {
+function CostTable({ now: { costs, branch, cursor } }: { readonly now: Now }) {
   const { costs: strings } = useStrings(panelStrings);
   const { bytes, ratio } = useStrings(measureStrings);
   const { sent, delivered, lost, forcedWrites, decided } = costs;
+  const sentBytes = countSentBytes(branch.moments, cursor);
   const traffic: readonly (readonly [string, string])[] = [
     [strings.sent, String(sent)],
     [strings.delivered, String(delivered)],
     [strings.lost, String(lost)],
-    [strings.bytes, bytes(costs.bytes)],
+    [strings.bytes, bytes(sentBytes)],
   ];
   const others: typeof traffic = [
     [strings.forcedWrites, String(forcedWrites)],
     [strings.decided, String(decided)],
     [strings.messagesPer, ratio(sent, decided)],
     [strings.writesPer, ratio(forcedWrites, decided)],
-    [strings.bytesPer, decided === 0 ? '–' : bytes(Math.round(costs.bytes / decided))],
+    [strings.bytesPer, decided === 0 ? '–' : bytes(Math.round(sentBytes / decided))],
   ];
   // The lab sees neither the disks of attached programs nor their decisions.
   const rows = isAttached(branch) ? traffic : [...traffic, ...others];

@@ -64,10 +64,13 @@ export function messageViews<M extends Typed, W extends Strings>({
       kind: typeof kind === 'function' ? kind(message) : kind,
       answer: typeof answer === 'function' ? answer(message) : answer,
       epoch: epoch(message as Exclude<M, ClientMessage>),
-      fields: fieldsOfMessage(message, valueTextIn(view)).flatMap((field) => {
-        const title = titleOf(field.name, message);
-        return title === null ? [] : { ...field, name: title };
-      }),
+      // A message may carry a whole store, and most callers need only its kind or its label.
+      get fields() {
+        return fieldsOfMessage(message, valueTextIn(view)).flatMap((field) => {
+          const title = titleOf(field.name, message);
+          return title === null ? [] : { ...field, name: title };
+        });
+      },
     };
   };
   return Object.assign(messageView, { valueTextIn });
