@@ -18,6 +18,7 @@ import { sweep } from '#testing/sweep.ts';
 import plugin from './index.ts';
 import type { RuleName } from './node/settings.ts';
 import type { ScenarioId } from './scenarios/scenarios.ts';
+import { listDiffering, type Observed } from './verify/observer.ts';
 
 type Changes = Partial<Scenario> & { readonly until?: number };
 
@@ -170,7 +171,8 @@ sweep([1, 2, 3, 4, 5, 6, 7, 8, 9])('under the random faults of seed %i, the copi
     withTornSteps(randomTest),
   );
   expect([...violated, ...errorsIn(world)]).toEqual([]);
-  expect(observed).toMatchObject({ differing: [], faultFreeSince: expect.any(Number) });
+  expect(listDiffering(observed as Observed)).toEqual([]);
+  expect(observed).toMatchObject({ faultFreeSince: expect.any(Number) });
 });
 
 describe('commands', () => {

@@ -2,11 +2,11 @@
  * A server's copy of one key, as a state-based CRDT (Shapiro et al. 2011). Merging is commutative, associative and
  * idempotent, so servers that have received the same updates agree, in whatever order and however often they arrived.
  */
-import { getOwn } from '#base/own.ts';
-import { withKey, type Table } from '#base/table.ts';
+import { EMPTY_TABLE, toObject, valueAt, withValue, type KeyTable } from '#base/key-table.ts';
 import type { Env } from '#model/protocol.ts';
 import { join, lww, newList, sync, update } from '#protocols/shared/conflicts/node/dvv.ts';
-import { answerOf, cellsOf, isAtMost, sameCell, type Cell, type Item } from '#protocols/shared/conflicts/node/items.ts';
+import { answerOf, cellsOf, isAtMost, sameCell, sameItem } from '#protocols/shared/conflicts/node/items.ts';
+import type { Cell, Item } from '#protocols/shared/conflicts/node/items.ts';
 import { DATA_TYPES, type Write } from './commands.ts';
 import { follows, keepsSiblings } from './settings.ts';
 import { maximum, plus, sum, type Vector } from './vector.ts';
@@ -15,7 +15,7 @@ type Register = { readonly type: 'register'; readonly item: Item };
 /** A PN-counter. Both totals only grow, so the larger one is always the newer one. */
 type Counter = { readonly type: 'counter'; readonly increments: Vector; readonly decrements: Vector };
 /** An observed-remove set. Each element is a register with siblings, in which a remove leaves a tombstone. */
-type ElementSet = { readonly type: 'set'; readonly elements: Table<Item> };
+type ElementSet = { readonly type: 'set'; readonly elements: KeyTable<Item> };
 type Data = Register | Counter | ElementSet;
 
 /** `vector` counts the updates that the copy reflects. */
@@ -49,10 +49,10 @@ function changeData(env: Env, data: Data | undefined, write: Write, stamp: Stamp
     }
     case 'add':
     case 'remove': {
-      const elements = data?.type === 'set' ? data.elements : {};
+      const elements = data?.type === 'set' ? data.elements : EMPTY_TABLE;
       const cell = { ...stamp, value: write.op === 'add' ? write.value : null };
-      const item = replaceVersions(env, getOwn(elements, write.value) ?? NO_ITEM, cell);
-      return { type: 'set', elements: withKey(elements, write.value, item) };
+      const item = replaceVersions(env, valueAt(elements, write.value) ?? NO_ITEM, cell);
+      return { type: 'set', elements: withValue(elements, write.value, item) };
     }
   }
 }
@@ -91,12 +91,13 @@ function mergeRegisters(env: Env, mine: Item, theirs: Item): Item {
   return lww(follows(env, 'tie-break') ? isAtMost : (a, b) => a.at < b.at, both);
 }
 
-function mergeElements(env: Env, mine: Table<Item>, theirs: Table<Item>): Table<Item> {
-  const merged = Object.entries(theirs).map(([element, item]) => {
-    const both = sync(getOwn(mine, element) ?? NO_ITEM, item, sameCell);
-    return [element, follows(env, 'observed-remove') ? both : lww((_, { value }) => value === null, both)] as const;
-  });
-  return { ...mine, ...Object.fromEntries(merged) };
+function mergeElements(env: Env, mine: KeyTable<Item>, theirs: KeyTable<Item>): KeyTable<Item> {
+  return Object.entries(toObject(theirs)).reduce((elements, [element, item]) => {
+    const own = valueAt(mine, element);
+    const both = sync(own ?? NO_ITEM, item, sameCell);
+    const merged = follows(env, 'observed-remove') ? both : lww((_, { value }) => value === null, both);
+    return sameItem(own ?? null, merged) ? elements : withValue(elements, element, merged);
+  }, mine);
 }
 
 /** What a read returns: a register's value or siblings, a counter's number, or a set's elements in order. */
@@ -104,9 +105,13 @@ export function valueOf(copy: Copy | undefined): null | string | number | readon
   if (copy === undefined) return null;
   if (copy.type === 'register') return answerOf(copy.item);
   if (copy.type === 'counter') return sum(copy.increments) - sum(copy.decrements);
-  return Object.keys(copy.elements)
-    .filter((element) => cellsOf(copy.elements[element]!).some(({ value }) => value !== null))
+  return Object.keys(toObject(copy.elements))
+    .filter((element) => hasElement(copy, element))
     .toSorted();
+}
+
+export function hasElement({ elements }: ElementSet, element: string): boolean {
+  return cellsOf(valueAt(elements, element) ?? null).some(({ value }) => value !== null);
 }
 
 /** Formats siblings as `a | b` and a set as `{a, b}`. Returns null if the key has no value. */

@@ -2,9 +2,9 @@
  * A server accepts every write on its own, acknowledges it, and sends the new copy to the other servers. Anti-entropy
  * repairs what those messages miss.
  */
-import { cachedPerObject } from '#base/maps.ts';
-import { getOwn } from '#base/own.ts';
-import type { Table } from '#base/table.ts';
+import { KeyFilter } from '#base/key-filter.ts';
+import { keyCount, pickKeys, valueAt, valueMapper, withValue, type KeyTable } from '#base/key-table.ts';
+import { cachedPerName } from '#base/maps.ts';
 import type { Env, Input, Millis, NodeId, Plain, Step } from '#model/protocol.ts';
 import type { ClientCall } from '#protocols/shared/client/node/wire.ts';
 import { actorAtBoot } from '#protocols/shared/conflicts/node/actor.ts';
@@ -25,7 +25,7 @@ class ServerTurn extends NamedTurn<ServerState, Message, ServerDurable, NotePara
 export function bootServer(env: Env, disk: ServerDurable | null, clock: Millis): Result {
   const actor = lacks(env, 'count-under-new-name') ? env.self : actorAtBoot(env);
   const turn = new ServerTurn({ ...(disk ?? EMPTY_DISK), env, actor, lastPeer: env.servers.indexOf(env.self) }, clock);
-  if (disk !== null) turn.note('restarted', { keys: Object.keys(disk.store).length });
+  if (disk !== null) turn.note('restarted', { keys: keyCount(disk.store) });
   scheduleSync(turn);
   return turn.end();
 }
@@ -57,7 +57,7 @@ function onClientCall(turn: ServerTurn, _from: NodeId, call: ClientCall): void {
   const { client, seq, command } = call;
   const { key } = command;
   const { env, store, lastRequests } = turn.state;
-  const copy = getOwn(store, key);
+  const copy = valueAt(store, key);
   const respond = (result: Plain) => turn.send(client, { type: 'ClientReply', seq, status: 'ok', result });
   if (command.op === 'get') {
     turn.note('reads', { key, value: valueText(copy) });
@@ -94,7 +94,7 @@ function acceptWrite(turn: ServerTurn, op: string, write: Write, copy: Copy | un
   if (winner === undefined || winner.id === id)
     turn.note('accepts-write', { op, command, key, value, timestamp: winner?.at ?? null });
   else turn.note('discards-write', { command, timestamp, kept: value, keptTimestamp: winner.at });
-  turn.state.store = { ...store, [key]: next };
+  turn.state.store = withValue(store, key, next);
   saveToDisk(turn);
   return next;
 }
@@ -102,10 +102,10 @@ function acceptWrite(turn: ServerTurn, op: string, write: Write, copy: Copy | un
 function receiveCopies(turn: ServerTurn, from: NodeId, copies: readonly (readonly [string, Copy])[]): void {
   const { env, store } = turn.state;
   for (const [index, [key, theirs]] of copies.entries()) {
-    const mine = getOwn(store, key);
+    const mine = valueAt(store, key);
     const isKnown = mine !== undefined && includes(mine.vector, theirs.vector);
     const merged = isKnown ? mine : mergeCopies(env, mine, theirs);
-    if (!isKnown) turn.state.store = { ...turn.state.store, [key]: merged };
+    if (!isKnown) turn.state.store = withValue(turn.state.store, key, merged);
     if (index >= MAX_NOTES) continue;
     const value = valueText(merged);
     if (isKnown) turn.note('ignores-copy', { from, key });
@@ -147,16 +147,17 @@ function requestSync(turn: ServerTurn): void {
   turn.send(peer, { type: 'SyncRequest', vectors: vectorsOf(store) });
 }
 
-/** Stores are immutable, and most rounds of anti-entropy find them unchanged. */
-const vectorsOf = cachedPerObject((store: Table<Copy>): Table<Vector> =>
-  Object.fromEntries(Object.keys(store).map((key) => [key, store[key]!.vector])),
-);
+const vectorsOf = valueMapper((copy: Copy): Vector => copy.vector);
 
-function sendMissing(turn: ServerTurn, peer: NodeId, vectors: Table<Vector>): void {
-  const { store } = turn.state;
-  const own = vectorsOf(store);
-  const keys = Object.keys(own).filter((key) => !includes(getOwn(vectors, key) ?? {}, own[key]!));
+/** Most keys have not changed since a peer's previous request, and need not be compared again. */
+const missingKeys = cachedPerName(() => new KeyFilter());
+
+function sendMissing(turn: ServerTurn, peer: NodeId, vectors: KeyTable<Vector>): void {
+  const { env, store } = turn.state;
+  const isMissing = (key: string): boolean => !includes(valueAt(vectors, key) ?? {}, valueAt(store, key)?.vector ?? {});
+  const copies = pickKeys(store, missingKeys(env, peer).filter([store, vectors], isMissing));
+  const keys = Object.keys(copies);
   if (keys.length === 0) return turn.note('nothing-missing', { peer });
   turn.note('sends-missing', { peer, keys });
-  turn.send(peer, { type: 'SyncResponse', copies: Object.fromEntries(keys.map((key) => [key, store[key]!])) });
+  turn.send(peer, { type: 'SyncResponse', copies });
 }

@@ -1,4 +1,5 @@
 /** A server's state, its disk and its messages. */
+import { EMPTY_TABLE, type KeyTable } from '#base/key-table.ts';
 import type { Table } from '#base/table.ts';
 import type { Env } from '#model/protocol.ts';
 import type { ClientDurable, ClientState } from '#protocols/shared/client/node/client.ts';
@@ -8,7 +9,7 @@ import type { Vector } from './vector.ts';
 
 export interface ServerDurable {
   readonly kind: 'server';
-  readonly store: Table<Copy>;
+  readonly store: KeyTable<Copy>;
   /** The sequence number of each client's latest write at this server, so that a duplicated request is ignored. */
   readonly lastRequests: Table<number>;
 }
@@ -21,11 +22,11 @@ export interface ServerState extends ServerDurable {
   readonly lastPeer: number;
 }
 
-export const EMPTY_DISK: ServerDurable = { kind: 'server', store: {}, lastRequests: {} };
+export const EMPTY_DISK: ServerDurable = { kind: 'server', store: EMPTY_TABLE, lastRequests: {} };
 
 export type ServerMessage =
   | { readonly type: 'Replicate'; readonly key: string; readonly copy: Copy }
-  | { readonly type: 'SyncRequest'; readonly vectors: Table<Vector> }
+  | { readonly type: 'SyncRequest'; readonly vectors: KeyTable<Vector> }
   | { readonly type: 'SyncResponse'; readonly copies: Table<Copy> };
 
 export type State = ServerState | ClientState;

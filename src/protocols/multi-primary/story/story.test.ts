@@ -1,5 +1,6 @@
 /** @module-tag slow */
 import { expect, test } from 'vitest';
+import { valueAt } from '#base/key-table.ts';
 import multiPrimary from '#protocols/multi-primary/index.ts';
 import { valueText } from '#protocols/multi-primary/node/copy.ts';
 import type { ServerState } from '#protocols/multi-primary/node/state.ts';
@@ -14,7 +15,7 @@ test('the opening scenario reads as recorded', async () => {
 });
 
 const has: Claim<ServerState>[1] = ({ during }, nodes, key, value) =>
-  namesIn(nodes).every((node) => during(node, ({ store }) => valueText(store[key]) === value));
+  namesIn(nodes).every((node) => during(node, ({ store }) => valueText(valueAt(store, key)) === value));
 
 const CLAIMS: readonly Claim<ServerState>[] = [
   [`${NODE} accepts (\\w+) = (\\w+) without asking any other server\\.(?! It now)`, has],

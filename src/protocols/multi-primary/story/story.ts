@@ -1,5 +1,5 @@
 /** How multi-primary runs are narrated in rounds. */
-import { getOwn } from '#base/own.ts';
+import { valueAt } from '#base/key-table.ts';
 import { inEachLanguage } from '#model/language.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { defineRoundTable, type Scene } from '#model/story.ts';
@@ -22,7 +22,7 @@ function serversAhead(
   const vectorAt = (id: NodeId): Vector => {
     const { state, durable } = world.nodes[id]!;
     const held = state ?? durable;
-    return (held?.kind === 'server' ? getOwn(held.store, key)?.vector : undefined) ?? {};
+    return (held?.kind === 'server' ? valueAt(held.store, key)?.vector : undefined) ?? {};
   };
   return scenario.servers.filter((id) => !includes(vectorAt(node), vectorAt(id)));
 }
@@ -70,7 +70,12 @@ export const multiPrimaryRoundTable = inEachLanguage((language) => {
       'sends-missing': {
         name: names.antiEntropy,
         weight: 'step',
-        same: ({ peer, keys }, { node, state }) => [node, peer, keys, keys.map((key) => state.store[key]!.vector)],
+        same: ({ peer, keys }, { node, state }) => [
+          node,
+          peer,
+          keys,
+          keys.map((key) => valueAt(state.store, key)!.vector),
+        ],
         say: ({ peer, keys }, { node }) => strings.sendsMissing(node, peer, keys),
       },
     },

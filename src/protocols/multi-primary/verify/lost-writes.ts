@@ -1,6 +1,6 @@
 /** Finds the acknowledged updates that no copy reflects any more. */
+import { toObject, valueAt, type KeyTable } from '#base/key-table.ts';
 import { getOwn } from '#base/own.ts';
-import type { Table } from '#base/table.ts';
 import { diskFaultIn } from '#model/cause.ts';
 import type { Exemption } from '#model/property.ts';
 import type { Env, NodeId, OpId } from '#model/protocol.ts';
@@ -11,14 +11,14 @@ import type { Durable, Message, State } from '#protocols/multi-primary/node/stat
 import { cellsOf } from '#protocols/shared/conflicts/node/items.ts';
 import { copiesIn, mayRemoveCopy } from '#protocols/shared/kit/verify/copies.ts';
 import { latestOf } from '#protocols/shared/kit/verify/records.ts';
-import { findLosses, hasSeen, listUpdates, type Change, type Loss, type Update } from './updates.ts';
+import { findLosses, findUpdate, hasSeen, listUpdates, type Change, type Loss, type Update } from './updates.ts';
 
 type ClusterWorld = World<State, Message, Durable>;
 type ClusterMoment = Moment<State, Message, Durable>;
 
 /** The part of the observer's state that is needed here. */
 interface Observed extends Pick<Env, 'config' | 'servers'> {
-  readonly updates: Table<Update>;
+  readonly updates: KeyTable<Update>;
   readonly fates: WriteFates;
   readonly change: Change | null;
 }
@@ -72,7 +72,7 @@ export function observeFates(observed: Observed, moment: ClusterMoment, was: Clu
     const isIn = (copy: Copy | undefined) => copy !== undefined && reflects(observed, copy, update);
     if (observed.servers.every((id) => isIn(copyOn(moment.world, id, write.key)))) continue;
     const hasCopy =
-      servers.some(({ store }) => isIn(getOwn(store, write.key))) ||
+      servers.some(({ store }) => isIn(valueAt(store, write.key))) ||
       messages.some((one) => isIn(copyIn(one, write.key)));
     if (hasCopy || unacknowledged.includes(op)) endangered.push(suspect);
     else fresh.push({ ...how, op, command: commandText(write) });
@@ -82,21 +82,20 @@ export function observeFates(observed: Observed, moment: ClusterMoment, was: Clu
 
 /** A client that gets no response sends its request again, and another server may then apply it too. */
 function isRepeated({ op, previous }: Update): boolean {
-  return listUpdates(previous ?? undefined).some((earlier) => earlier.op === op);
+  return findUpdate(previous, (earlier) => earlier.op === op) !== undefined;
 }
 
 function droppedIn({ change, updates }: Observed, moment: ClusterMoment, was: ClusterWorld): readonly Dropped[] {
   const node = moment.node!;
   const discarded = change!.losses.flatMap((loss) => {
     // A counter whose total is wrong does not tell which of its updates is missing.
-    const update =
-      loss.total === null ? listUpdates(getOwn(updates, loss.key)).find(({ op }) => op === loss.op) : undefined;
+    const update = loss.total === null ? findUpdate(valueAt(updates, loss.key), ({ op }) => op === loss.op) : undefined;
     return update === undefined ? [] : [{ update, node, loss, fault: null }];
   });
   if (moment.world.nodes[node]!.status !== 'down' && moment.choice?.type !== 'restart') return discarded;
   const forgotten = change!.keys.flatMap((key) => {
     const [before, after] = [was, moment.world].map((world) => copyOn(world, node, key)?.vector ?? {});
-    return listUpdates(getOwn(updates, key), before).filter((update) => !hasSeen(after!, update));
+    return listUpdates(valueAt(updates, key), before).filter((update) => !hasSeen(after!, update));
   });
   return [
     ...discarded,
@@ -105,7 +104,7 @@ function droppedIn({ change, updates }: Observed, moment: ClusterMoment, was: Cl
 }
 
 export const copyOn = ({ nodes }: ClusterWorld, server: NodeId, key: string) =>
-  getOwn(latestOf(nodes[server])?.store ?? {}, key);
+  valueAt(latestOf(nodes[server])?.store, key);
 
 function copyIn(message: Message, key: string): Copy | undefined {
   if (message.type === 'Replicate') return message.key === key ? message.copy : undefined;
@@ -114,14 +113,16 @@ function copyIn(message: Message, key: string): Copy | undefined {
 
 /** Whether the copy has the operation's effect, or that of a later update which replaced it on purpose. */
 function reflects(observed: Observed, copy: Copy, { op, write }: Update): boolean {
-  const newest = getOwn(observed.updates, write.key);
-  const all = listUpdates(newest);
-  const isReceived = (update: Update, index: number) =>
-    update.op === op &&
-    hasSeen(copy.vector, update) &&
-    (!isNumberReused(update, all.slice(0, index)) || hasVersion(copy, op));
+  const newest = valueAt(observed.updates, write.key);
+  const later: Update[] = [];
+  const isReceived = (update: Update): boolean => {
+    const isOwn = update.op === op && hasSeen(copy.vector, update);
+    if (isOwn && (!isNumberReused(update, later) || versionTest(copy)(op))) return true;
+    later.push(update);
+    return false;
+  };
   return (
-    all.some(isReceived) &&
+    findUpdate(newest, isReceived) !== undefined &&
     !findLosses(observed, '', copy, newest).some((loss) => loss.op === op && loss.total === null)
   );
 }
@@ -132,9 +133,10 @@ function isNumberReused(update: Update, later: readonly Update[]): boolean {
   return isReused && !later.some((one) => one.server !== update.server && hasSeen(one.vector, update));
 }
 
-/** A counter keeps no trace of single operations, so it gets the benefit of the doubt. */
-export function hasVersion(copy: Copy, op: OpId): boolean {
-  if (copy.type === 'counter') return true;
-  const items = copy.type === 'register' ? [copy.item] : Object.values(copy.elements);
-  return items.flatMap(cellsOf).some(({ id }) => id.startsWith(`${op}@`));
+/** Tests whether a copy has an operation's version. A counter keeps no trace of them, so it gets the benefit of the doubt. */
+export function versionTest(copy: Copy): (op: OpId) => boolean {
+  if (copy.type === 'counter') return () => true;
+  const items = copy.type === 'register' ? [copy.item] : Object.values(toObject(copy.elements));
+  const ops = new Set(items.flatMap(cellsOf).map(({ id }) => id.slice(0, id.indexOf('@'))));
+  return (op) => ops.has(op);
 }

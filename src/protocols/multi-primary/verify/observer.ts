@@ -1,6 +1,13 @@
 /** Records every update, the updates that were lost, and the keys on which the servers disagree. */
-import { getOwn } from '#base/own.ts';
-import { withKey, type Table } from '#base/table.ts';
+import {
+  differingKeysInOrder,
+  EMPTY_TABLE,
+  toObject,
+  valueAt,
+  withoutValue,
+  withValue,
+  type KeyTable,
+} from '#base/key-table.ts';
 import type { Observer } from '#model/property.ts';
 import type { Draft, Env, Millis, NodeId } from '#model/protocol.ts';
 import { shallowEqual } from '#model/turn.ts';
@@ -14,20 +21,21 @@ import { SETTINGS } from '#protocols/multi-primary/node/settings.ts';
 import { EMPTY_DISK, type Durable, type Message, type State } from '#protocols/multi-primary/node/state.ts';
 import { includes } from '#protocols/multi-primary/node/vector.ts';
 import { NO_FATES, observeFates, type WriteFates } from './lost-writes.ts';
-import { findLosses, type Change, type Loss, type Update } from './updates.ts';
+import { appendUpdate, findLosses, type Change, type Loss, type Update } from './updates.ts';
 
 export type ClusterWorld = World<State, Message, Durable>;
 export type ClusterMoment = Moment<State, Message, Durable>;
 
 export interface Observed extends Pick<Env, 'config' | 'servers'> {
   /** The newest update of each key. */
-  readonly updates: Table<Update>;
+  readonly updates: KeyTable<Update>;
   /** The latest lost updates, oldest first. */
   readonly lost: readonly Loss[];
   readonly fates: WriteFates;
-  readonly differing: readonly string[];
-  /** The copies that were behind until anti-entropy replaced them, and have not changed since. */
-  readonly repairs: readonly { readonly server: NodeId; readonly key: string; readonly from: NodeId }[];
+  /** The keys on which the servers disagree. Read it with `listDiffering` or `isDiffering`. */
+  readonly differing: KeyTable<string>;
+  /** For each copy that anti-entropy replaced and that has not changed since, its source. Keyed like `n1 x`. */
+  readonly repairs: KeyTable<NodeId>;
   readonly lastUpdateAt: Millis;
   readonly faultFreeSince: FaultFreeSince;
   /** What the current event did to its server's store, or null if it did not change it. */
@@ -41,7 +49,7 @@ const MAX_LOST = 20;
 const claims = claimsOf<ClaimParams>();
 
 /** The store in a server's memory, or on its disk while it is down. */
-export function storeOf({ nodes }: Pick<ClusterWorld, 'nodes'>, server: NodeId): Table<Copy> {
+export function storeOf({ nodes }: Pick<ClusterWorld, 'nodes'>, server: NodeId): KeyTable<Copy> {
   return (latestOf(nodes[server]) ?? EMPTY_DISK).store;
 }
 
@@ -53,22 +61,34 @@ export function haveSameUpdates(a: Copy | undefined, b: Copy | undefined): boole
 
 /** Returns a server whose copy of the key differs from the first server's, if there is one. */
 export function findDiffering(world: ClusterWorld, servers: readonly NodeId[], key: string): NodeId | undefined {
-  const first = getOwn(storeOf(world, servers[0]!), key);
+  const first = valueAt(storeOf(world, servers[0]!), key);
   return servers.find((server) => {
-    const copy = getOwn(storeOf(world, server), key);
+    const copy = valueAt(storeOf(world, server), key);
     return copy !== first && (!haveSameUpdates(first, copy) || valueText(first) !== valueText(copy));
   });
+}
+
+/** The prefix keeps keys that look like numbers in the order in which they were added. */
+const nameInDiffering = (key: string): string => `key ${key}`;
+
+/** The key that has gone longest without a change comes first. */
+export function listDiffering({ differing }: Observed): readonly string[] {
+  return Object.values(toObject(differing));
+}
+
+export function isDiffering({ differing }: Observed, key: string): boolean {
+  return valueAt(differing, nameInDiffering(key)) !== undefined;
 }
 
 export const observer: Observer<State, Message, Durable, Observed> = {
   initial: ({ config, servers, network }) => ({
     config: { ...Object.fromEntries(SETTINGS.map(({ key, value }) => [key, value])), ...config },
     servers,
-    updates: {},
+    updates: EMPTY_TABLE,
     lost: [],
     fates: NO_FATES,
-    differing: [],
-    repairs: [],
+    differing: EMPTY_TABLE,
+    repairs: EMPTY_TABLE,
     lastUpdateAt: 0,
     faultFreeSince: network.loss === 0 ? 0 : null,
     change: null,
@@ -83,12 +103,14 @@ export const observer: Observer<State, Message, Durable, Observed> = {
 function observeRepairs(observed: Observed, { node, packet, effects }: ClusterMoment): Observed {
   const { change, repairs } = observed;
   if (change === null) return observed;
-  const others = repairs.filter(({ server, key }) => server !== node || !change.keys.includes(key));
-  if (packet?.message.type !== 'SyncResponse') return { ...observed, repairs: others };
   const isReplaced = (key: string): boolean =>
+    packet?.message.type === 'SyncResponse' &&
     effects.some((one) => one.type === 'note' && one.note === 'updates-copy' && one.with['key'] === key);
-  const fresh = change.keys.filter(isReplaced).map((key) => ({ server: node!, key, from: packet.from }));
-  return { ...observed, repairs: [...others, ...fresh] };
+  const next = change.keys.reduce((table, key) => {
+    const name = `${node} ${key}`;
+    return isReplaced(key) ? withValue(table, name, packet!.from) : withoutValue(table, name);
+  }, repairs);
+  return { ...observed, repairs: next };
 }
 
 /** Leaves out the lost writes, because model checking cannot look at the messages in flight. */
@@ -100,26 +122,27 @@ export function observeStores(observed: Observed, moment: ClusterMoment, was: Cl
   return shallowEqual(observed, next) ? observed : next;
 }
 
-function observeStore(observed: Draft<Observed>, moment: ClusterMoment, before: Table<Copy>): void {
+function observeStore(observed: Draft<Observed>, moment: ClusterMoment, before: KeyTable<Copy>): void {
   const { world } = moment;
   const node = moment.node!;
   const store = storeOf(world, node);
-  const keys = Object.keys({ ...before, ...store }).filter((key) => getOwn(before, key) !== getOwn(store, key));
+  const keys = differingKeysInOrder(before, store);
   const accepted = acceptedUpdate(observed, moment, keys);
   if (accepted !== null) {
-    observed.updates = withKey(observed.updates, accepted.write.key, accepted);
+    observed.updates = withValue(observed.updates, accepted.write.key, accepted);
     observed.lastUpdateAt = world.now;
   }
   const losses = keys.flatMap((key) => {
-    const copy = getOwn(store, key);
-    return copy === undefined ? [] : findLosses(observed, node, copy, getOwn(observed.updates, key));
+    const copy = valueAt(store, key);
+    return copy === undefined ? [] : findLosses(observed, node, copy, valueAt(observed.updates, key));
   });
   const fresh = losses.filter(({ op }) => !observed.lost.some((known) => known.op === op));
   if (fresh.length > 0) observed.lost = [...observed.lost, ...fresh].slice(-MAX_LOST);
-  observed.differing = [
-    ...observed.differing.filter((key) => !keys.includes(key)),
-    ...keys.filter((key) => findDiffering(world, observed.servers, key) !== undefined),
-  ];
+  for (const key of keys) {
+    const others = withoutValue(observed.differing, nameInDiffering(key));
+    const isAgreed = findDiffering(world, observed.servers, key) === undefined;
+    observed.differing = isAgreed ? others : withValue(others, nameInDiffering(key), key);
+  }
   observed.change = { keys, accepted, losses };
 }
 
@@ -127,8 +150,13 @@ function observeStore(observed: Draft<Observed>, moment: ClusterMoment, before: 
 function acceptedUpdate({ updates }: Observed, moment: ClusterMoment, keys: readonly string[]): Update | null {
   const [claim] = claims(moment, 'writes');
   const server = moment.node!;
-  const copy = claim && getOwn(storeOf(moment.world, server), claim.write.key);
+  const copy = claim && valueAt(storeOf(moment.world, server), claim.write.key);
   if (claim === undefined || copy === undefined || !keys.includes(claim.write.key)) return null;
   const isAcknowledged = moment.effects.some((one) => one.type === 'send' && one.message.type === 'ClientReply');
-  return { ...claim, server, vector: copy.vector, isAcknowledged, previous: getOwn(updates, claim.write.key) ?? null };
+  return appendUpdate(valueAt(updates, claim.write.key) ?? null, {
+    ...claim,
+    server,
+    vector: copy.vector,
+    isAcknowledged,
+  });
 }

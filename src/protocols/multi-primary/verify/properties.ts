@@ -1,6 +1,5 @@
 /** The properties of multi-primary replication, and the rules that they depend on. */
-import { getOwn } from '#base/own.ts';
-import { isEmpty } from '#base/table.ts';
+import { keyCount, valueAt } from '#base/key-table.ts';
 import { diskFaultIn } from '#model/cause.ts';
 import { exemptionOf, type Exemption } from '#model/property.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
@@ -25,18 +24,20 @@ import {
   findDiffering,
   haveSameUpdates,
   HEALTHY,
+  isDiffering,
+  listDiffering,
   storeOf,
   type ClusterMoment,
   type ClusterWorld,
   type Observed,
 } from './observer.ts';
-import { hasSeen, listUpdates, totalOf, type Loss } from './updates.ts';
+import { hasSeen, listUpdates, totalSeen, type Loss } from './updates.ts';
 
 const { always, converges, sometimes, where, withBystanders } = propertyMakers<State, Message, Durable, Observed>();
 
 const COMMIT_LOG = 'Cassandra with commitlog_sync=batch, which is not its default';
 
-const copyOn = (world: ClusterWorld, server: NodeId, key: string) => getOwn(storeOf(world, server), key);
+const copyOn = (world: ClusterWorld, server: NodeId, key: string) => valueAt(storeOf(world, server), key);
 const changesStore = (_moment: unknown, _was: unknown, { change }: Observed): boolean => change !== null;
 
 /** In this time every server asks each of the others once, and gets its response. */
@@ -96,7 +97,7 @@ function forgottenInCrash(moment: ClusterMoment, was: ClusterWorld, { change, up
   return firstViolation(change === null || diskFaultIn(moment) !== null ? [] : change.keys, (key) => {
     const vectorOn = (server: NodeId, when = world) => copyOn(when, server, key)?.vector ?? {};
     if (includes(vectorOn(node!), vectorOn(node!, was))) return null;
-    const gone = listUpdates(getOwn(updates, key), vectorOn(node!, was)).find(
+    const gone = listUpdates(valueAt(updates, key), vectorOn(node!, was)).find(
       (update) => update.isAcknowledged && !servers.some((server) => hasSeen(vectorOn(server), update)),
     );
     return gone === undefined ? null : { node: node!, op: gone.op, command: commandText(gone.write), fault: null };
@@ -119,7 +120,7 @@ const nonNegativeCounters: Entry<{ node: NodeId; key: string; total: number; kno
   ...always(`${SHAPIRO}, non-negative counter`, 'facts', ({ node }, _was, { change }) => {
     const update = change?.accepted;
     if (update?.write.op !== 'decrement') return null;
-    const [total, known] = [totalOf(listUpdates(update)), totalOf(listUpdates(update, update.vector))];
+    const [total, known] = [update.soFar.total, totalSeen(update, update.vector)];
     return total < 0 ? { node: node!, key: update.write.key, total, known } : null;
   }),
   appliesTo: (_moment, _was, { change }) => change?.accepted?.write.op === 'decrement',
@@ -132,14 +133,15 @@ const PROPERTIES = {
   Convergence: {
     isBystander: () => true,
     meetsDeadline: (_moment: unknown, _was: unknown, { updates, differing }: Observed) =>
-      differing.length === 0 && !isEmpty(updates),
+      keyCount(differing) === 0 && keyCount(updates) > 0,
     unmetPremise: (world: ClusterWorld) => faultFreePremise(world, HEALTHY),
     ...converges(DEMERS, ({ world }, _was, observed) => {
       const { servers, differing, faultFreeSince, lastUpdateAt } = observed;
-      const [key] = differing;
-      if (key === undefined) return null;
+      if (keyCount(differing) === 0) return null;
       const since = overdue(world.now, convergenceLimit(observed, world), faultFreeSince, lastUpdateAt);
-      return since === null ? null : { key, node: servers[0]!, other: findDiffering(world, servers, key)!, since };
+      if (since === null) return null;
+      const key = listDiffering(observed)[0]!;
+      return { key, node: servers[0]!, other: findDiffering(world, servers, key)!, since };
     }),
   },
   StrongConvergence: withBystanders(
@@ -164,9 +166,9 @@ const PROPERTIES = {
       return hasSiblings ? { node: node!, key, value: valueText(copy) } : null;
     }),
   ),
-  Replicated: sometimes(DEMERS, 'states', ({ node, world }, _was, { change, differing }) =>
-    firstViolation(change?.keys ?? [], (key) =>
-      differing.includes(key) || copyOn(world, node!, key) === undefined ? null : { key },
+  Replicated: sometimes(DEMERS, 'states', ({ node, world }, _was, observed) =>
+    firstViolation(observed.change?.keys ?? [], (key) =>
+      isDiffering(observed, key) || copyOn(world, node!, key) === undefined ? null : { key },
     ),
   ),
 };

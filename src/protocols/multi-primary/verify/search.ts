@@ -30,7 +30,7 @@ export const search: SearchConfig<State, Message, Durable, Observed> = {
   ]),
   // Servers are not interchangeable, because their names are part of the IDs that order versions.
   symmetric: () => [],
-  sets: ['differing'],
+  sets: [],
   epochs: [],
   epochOf: () => 1,
   plainer: withoutOwnServer,

@@ -2,10 +2,11 @@
  * The history of a key's updates, and what a copy should contain according to it. This is a specification that does not
  * use the servers' merge code.
  */
+import { addTo } from '#base/maps.ts';
 import type { Env, Millis, NodeId, OpId } from '#model/protocol.ts';
 import { cellsOf } from '#protocols/shared/conflicts/node/items.ts';
 import { amountOf, commandText, TYPE_OF, type Write } from '#protocols/multi-primary/node/commands.ts';
-import { valueOf, valueText, winnerOf, type Copy } from '#protocols/multi-primary/node/copy.ts';
+import { hasElement, valueOf, valueText, winnerOf, type Copy } from '#protocols/multi-primary/node/copy.ts';
 import { hasHybridClock } from '#protocols/multi-primary/node/settings.ts';
 import { includes, maximum, type Vector } from '#protocols/multi-primary/node/vector.ts';
 
@@ -21,6 +22,35 @@ export interface Update {
   readonly vector: Vector;
   readonly isAcknowledged: boolean;
   readonly previous: Update | null;
+  /** This update and all earlier ones together: their numbers, the sum of their amounts, and whether all are a counter's. */
+  readonly soFar: { readonly vector: Vector; readonly total: number; readonly isCounter: boolean };
+}
+
+/** Links an update to the key's previous one. */
+export function appendUpdate(previous: Update | null, update: Omit<Update, 'previous' | 'soFar'>): Update {
+  const { vector = {}, total = 0, isCounter = true } = previous?.soFar ?? {};
+  const soFar = {
+    vector: maximum(vector, update.vector),
+    total: total + amountOf(update.write),
+    isCounter: isCounter && TYPE_OF[update.write.op] === 'counter',
+  };
+  return { ...update, previous, soFar };
+}
+
+/** Returns the newest update that passes the test. */
+export function findUpdate(newest: Update | null | undefined, test: (update: Update) => boolean): Update | undefined {
+  for (let update = newest ?? null; update !== null; update = update.previous) if (test(update)) return update;
+  return undefined;
+}
+
+/** Sums the updates that a vector counts. It stops where the vector counts all older ones. */
+export function totalSeen(newest: Update | undefined, vector: Vector): number {
+  let total = 0;
+  for (let update = newest ?? null; update !== null; update = update.previous) {
+    if (includes(vector, update.soFar.vector)) return total + update.soFar.total;
+    if (hasSeen(vector, update)) total += amountOf(update.write);
+  }
+  return total;
 }
 
 export function hasSeen(vector: Vector, { actor, vector: own }: Update): boolean {
@@ -47,7 +77,7 @@ function listRecent(newest: Update | undefined, vector: Vector): readonly Update
   return found;
 }
 
-export function totalOf(updates: readonly Update[]): number {
+function totalOf(updates: readonly Update[]): number {
   return updates.reduce((total, { write }) => total + amountOf(write), 0);
 }
 
@@ -77,6 +107,7 @@ export interface Change {
 }
 
 export function findLosses(cluster: Pick<Env, 'config'>, node: NodeId, copy: Copy, newest?: Update): readonly Loss[] {
+  if (copy.type === 'counter' && newest?.soFar.isCounter && totalSeen(newest, copy.vector) === valueOf(copy)) return [];
   const received = (copy.type === 'register' ? listRecent : listUpdates)(newest, copy.vector);
   const own = received.filter(({ write }) => TYPE_OF[write.op] === copy.type);
   const loss = ({ op, write }: Update, details: Partial<Loss> = {}): Loss => ({
@@ -102,8 +133,9 @@ export function findLosses(cluster: Pick<Env, 'config'>, node: NodeId, copy: Cop
   const missing = current.filter((update) => !isReflected(copy, update.write, current));
   const losses = missing.map((update) => {
     if (winner === undefined || winner.at < update.timestamp) return loss(update);
-    const hadSeenWinner = listUpdates(newest, update.vector).some(({ op }) => winner.id.startsWith(`${op}@`));
-    const excuse = !hadSeenWinner ? 'last-writer-wins' : hasHybridClock(cluster) ? null : 'wall-clock-timestamps';
+    const seenWinner = findUpdate(newest, (one) => hasSeen(update.vector, one) && winner.id.startsWith(`${one.op}@`));
+    const excuse =
+      seenWinner === undefined ? 'last-writer-wins' : hasHybridClock(cluster) ? null : 'wall-clock-timestamps';
     return loss(update, { excuse, timestamps: [update.timestamp, winner.at] });
   });
   return [...losses, ...otherTypes];
@@ -113,13 +145,13 @@ const elementOf = (write: Write): string | null => (write.op === 'add' || write.
 
 /** An update replaces the earlier ones that its server had received for the same register or the same element of a set. */
 function withoutReplaced(updates: readonly Update[]): readonly Update[] {
-  const current: Update[] = [];
-  for (const update of updates) {
+  const current = new Map<string | null, Update[]>();
+  return updates.filter((update) => {
     const element = elementOf(update.write);
-    if (!current.some(({ write, vector }) => elementOf(write) === element && includes(vector, update.vector)))
-      current.push(update);
-  }
-  return current;
+    if (current.get(element)?.some(({ vector }) => includes(vector, update.vector))) return false;
+    addTo(current, element, update);
+    return true;
+  });
 }
 
 /** In a set, an add takes precedence over a concurrent remove, which could only remove the adds that it had seen. */
@@ -129,7 +161,7 @@ function isReflected(copy: Copy, write: Write, current: readonly Update[]): bool
     return write.op === 'put' ? values.includes(write.value) : values.length === 0 || values.includes(null);
   }
   const element = elementOf(write)!;
-  const isPresent = (valueOf(copy) as readonly string[]).includes(element);
+  const isPresent = copy.type === 'set' && hasElement(copy, element);
   if (write.op === 'add') return isPresent;
   return !isPresent || current.some(({ write: other }) => other.op === 'add' && other.value === element);
 }

@@ -1,5 +1,5 @@
 /** The main picture: every server's copy of each key with its timestamp or version vector, and the lost updates. */
-import { getOwn } from '#base/own.ts';
+import { toObject, valueAt } from '#base/key-table.ts';
 import { joinClauses, withRemark } from '#base/prose.ts';
 import type { CopyValue, ShownCopy } from '#model/copies-panel.ts';
 import { colourOfValue } from '#model/stage-view.ts';
@@ -11,8 +11,8 @@ import { TYPE_OF } from '#protocols/multi-primary/node/commands.ts';
 import { valueOf, valueText, winnerOf, type Copy } from '#protocols/multi-primary/node/copy.ts';
 import { vectorText } from '#protocols/multi-primary/node/vector.ts';
 import type { ViewStrings } from '#protocols/multi-primary/strings/en-view.ts';
-import { storeOf, type ClusterWorld, type Observed } from '#protocols/multi-primary/verify/observer.ts';
-import { hasSeen, listUpdates, totalOf, type Update } from '#protocols/multi-primary/verify/updates.ts';
+import { listDiffering, storeOf, type ClusterWorld, type Observed } from '#protocols/multi-primary/verify/observer.ts';
+import { hasSeen, listUpdates, type Update } from '#protocols/multi-primary/verify/updates.ts';
 
 type Strings = ViewStrings['copies'];
 
@@ -20,11 +20,12 @@ const MAX_KEYS = 12;
 const MAX_LOST = 4;
 
 export function copiesPanel(world: ClusterWorld, observed: Observed, strings: Strings): Panel {
-  const { servers, updates, lost, differing, repairs } = observed;
-  const keys = Object.keys(updates);
+  const { servers, updates, lost, repairs } = observed;
+  const differing = listDiffering(observed);
+  const keys = Object.keys(toObject(updates));
   const rows = keys.slice(-MAX_KEYS).map((key) => {
-    const all = listUpdates(updates[key]);
-    const copies = servers.map((server) => getOwn(storeOf(world, server), key));
+    const all = listUpdates(valueAt(updates, key));
+    const copies = servers.map((server) => valueAt(storeOf(world, server), key));
     return {
       key,
       kind: strings.types[copies.find((copy) => copy !== undefined)?.type ?? TYPE_OF[all[0]!.write.op]],
@@ -32,14 +33,13 @@ export function copiesPanel(world: ClusterWorld, observed: Observed, strings: St
         const missing = all.filter((update) => !hasSeen(copy?.vector ?? {}, update)).length;
         const { values, details } = describeCopy(copy, strings);
         const server = servers[column]!;
-        const repair = repairs.find((one) => one.server === server && one.key === key);
-        const origin = originOf(copy, server, all, repair?.from, strings);
+        const origin = originOf(copy, server, all, valueAt(repairs, `${server} ${key}`), strings);
         return { values, details: [...details, ...origin], lag: missing === 0 ? null : strings.missing(missing) };
       }),
     };
   });
   const overdrawn = keys.flatMap((key): readonly Statement[] => {
-    const total = totalOf(listUpdates(updates[key]));
+    const { total } = valueAt(updates, key)!.soFar;
     return total < 0 ? [statement('bad', strings.overdrawn(key, total))] : [];
   });
   return {

@@ -1,4 +1,5 @@
 /** Multi-primary replication on the stage: the values on each server and on each message. */
+import { toObject } from '#base/key-table.ts';
 import type { Label, ShownValue } from '#model/stage-view.ts';
 import type { Plain } from '#model/protocol.ts';
 import { isClientAnswer, isClientCall } from '#protocols/shared/client/node/wire.ts';
@@ -52,7 +53,9 @@ export const stageView = defineStageView<State, Message, Durable, Observed>((wor
     ...operations,
     hasValuesInPicture: true,
     server(record) {
-      const values = Object.entries((latestOf(record) ?? EMPTY_DISK).store).flatMap((entry) => valuesOf(...entry));
+      const values = Object.entries(toObject((latestOf(record) ?? EMPTY_DISK).store)).flatMap((entry) =>
+        valuesOf(...entry),
+      );
       return { values: orPlaceholder(values, words.empty) };
     },
     message(message) {

@@ -1,4 +1,5 @@
 /** The appearance of servers and messages, and a node's state for the command line. */
+import { toObject, type KeyTable } from '#base/key-table.ts';
 import type { Table } from '#base/table.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Plain } from '#model/protocol.ts';
@@ -34,7 +35,7 @@ const messageView = messageViews<Message, ViewStrings>({
   fields: {
     copy: (copy: Copy, { copies }) => copyText(copy, copies),
     copies: storeText,
-    vectors: (vectors: Table<Vector>, { none }) => tableText(vectors, vectorText, none),
+    vectors: (vectors: KeyTable<Vector>, { none }) => tableText(toObject(vectors), vectorText, none),
   },
 });
 
@@ -45,7 +46,7 @@ export function multiPrimaryView(strings: Strings): View<State, Message, Durable
     commands,
     server(record) {
       const { store } = latestOf(record) ?? EMPTY_DISK;
-      const fields = [{ name: view.store, value: storeText(store, view), on: 'disk' }] as const;
+      const fields = [{ name: view.store, value: storeText(toObject(store), view), on: 'disk' }] as const;
       if (record.state === null) return downNode(view.down, fields);
       return { role: view.primary, tone: 'following', epoch: null, timer: 'sync', fields };
     },
@@ -56,7 +57,7 @@ export function multiPrimaryView(strings: Strings): View<State, Message, Durable
 
 /** For a server that is down, this reports what is on its disk. */
 export const report: ProtocolPlugin<State, Message, Durable, Observed>['report'] = (record) => {
-  const copies = Object.entries((latestOf(record) ?? EMPTY_DISK).store);
+  const copies = Object.entries(toObject((latestOf(record) ?? EMPTY_DISK).store));
   const byKey = (read: (copy: Copy) => Plain | undefined) =>
     Object.fromEntries(copies.flatMap(([key, copy]) => (read(copy) === undefined ? [] : [[key, read(copy)!]])));
   return (

@@ -1,4 +1,5 @@
 /** The oracles of primary-backup, multi-primary and the sharded store. */
+import { toObject } from '#base/key-table.ts';
 import type { Conclusion } from '#model/conclusion.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { runningAmong } from '#model/reach.ts';
@@ -50,9 +51,9 @@ export const primaryBackupOracle: Oracle<FailoverExpectation> = {
 };
 
 const storesOf = (evidence: Evidence) =>
-  serversOf(evidence).map((node) => storedAt<Copies | null>(evidence.world, node)?.store ?? {});
+  serversOf(evidence).map((node) => storedAt<Copies | null>(evidence.world, node)?.store ?? null);
 const versionsIn = (store: Copies['store']): readonly string[] =>
-  JSON.stringify(store)
+  JSON.stringify(toObject(store))
     .match(/c\d\.\d+(?=@)/g)
     ?.toSorted() ?? [];
 

@@ -87,7 +87,7 @@ export function less({ entries: a }: Dvv<unknown>, { entries: b }: Dvv<unknown>)
 
 /** All live values: the anonymous ones, then each actor's, newest first. */
 export function values<V>({ entries, anonymous }: Dvv<V>): readonly V[] {
-  return [...anonymous, ...entries.flatMap(([, , list]) => list)];
+  return anonymous.concat(...entries.map(([, , list]) => list));
 }
 
 /** Keeps only the greatest value, as an anonymous one, and retains the full history. `atMost` must be a total order. */

@@ -2,7 +2,6 @@
  * An item is what a server stores under a key: one or more sibling values under one clock. Stores that accept concurrent
  * writes keep either all siblings (dotted version vectors) or only the greatest timestamp (as Cassandra does).
  */
-import { canonical } from '#base/fingerprint.ts';
 import type { Millis } from '#model/protocol.ts';
 import { values, type Dvv } from './dvv.ts';
 
@@ -35,14 +34,35 @@ export function idsOf(item: Item | null): readonly string[] {
   return cellsOf(item).map(({ id }) => id);
 }
 
+/** The ids in `ids` that `others` lacks. A key can have thousands of siblings, so this avoids comparing every pair. */
+export function idsNotIn(ids: readonly string[], others: readonly string[]): readonly string[] {
+  const known = new Set(others);
+  return ids.filter((id) => !known.has(id));
+}
+
 /** The result for a client: null, one value or several siblings. Tombstones are omitted. */
 export function answerOf(item: Item | null): null | string | readonly string[] {
   const found = cellsOf(item)
-    .flatMap(({ value }) => (value === null ? [] : [value]))
-    .toSorted();
+    .map(({ value }) => value)
+    .filter((value) => value !== null)
+    .sort();
   return found.length === 0 ? null : found.length === 1 ? found[0]! : found;
 }
 
 export function sameItem(a: Item | null, b: Item | null): boolean {
-  return a === b || canonical(a) === canonical(b);
+  if (a === b || a === null || b === null) return a === b;
+  return (
+    areEqualCells(a.anonymous, b.anonymous) &&
+    a.entries.length === b.entries.length &&
+    a.entries.every(([actor, counter, cells], index) => {
+      const other = b.entries[index]!;
+      return actor === other[0] && counter === other[1] && areEqualCells(cells, other[2]);
+    })
+  );
+}
+
+function areEqualCells(a: readonly Cell[], b: readonly Cell[]): boolean {
+  const isEqual = ({ id, value, at }: Cell, index: number): boolean =>
+    id === b[index]!.id && value === b[index]!.value && at === b[index]!.at;
+  return a === b || (a.length === b.length && a.every(isEqual));
 }
