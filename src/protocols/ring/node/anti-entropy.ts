@@ -2,44 +2,17 @@
  * Anti-entropy (Dynamo §4.7). Two replicas compare hash trees of the arcs that they share, and exchange the keys under
  * the leaves that differ.
  */
-import type { Table } from '#base/table.ts';
+import { pickKeys } from '#base/key-table.ts';
 import type { NodeId } from '#model/protocol.ts';
-import { sameItem, type Item } from '#protocols/shared/conflicts/node/items.ts';
-import { digestOf } from './items.ts';
-import { childrenOf, depthOf, isLeaf, leafOf, treeOf, type Leaf, type Tree } from './merkle.ts';
-import { shareAlong, isOn, positionOf, type Arc } from './routes.ts';
+import { sameItem } from '#protocols/shared/conflicts/node/items.ts';
+import { childrenOf, depthOf, isLeaf } from './merkle.ts';
+import type { Arc } from './routes.ts';
 import { ruleOn } from './rules.ts';
 import type { ServerTurn } from './server-turn.ts';
 import { numberSetting } from './settings.ts';
 import type { HashedNode, KeyedItems, MessageOf, TreeNode } from './state.ts';
 import { mergeAllIntoStore } from './store.ts';
-
-/** The items from which trees are built. */
-type Items = Table<{ readonly item: Item }>;
-
-/** Trees cached per store (which is immutable) and arc. One cache hashes versions, and the other only key names. */
-const known = { versions: new WeakMap<Items, Map<Arc, Tree>>(), names: new WeakMap<Items, Map<Arc, Tree>>() };
-
-/** Dynamo §4.7: the hash tree of this server's keys on an arc. The leaves cover the keys' versions. */
-function ownTree({ env, disk: { store } }: ServerTurn, arc: Arc): Tree {
-  const hashesVersions = ruleOn(env, 'hash-versions');
-  const stores = hashesVersions ? known.versions : known.names;
-  const trees = stores.get(store) ?? new Map<Arc, Tree>();
-  stores.set(store, trees);
-  const before = trees.get(arc);
-  if (before !== undefined) return before;
-  const leaves = leavesOn(store, arc);
-  const tree = treeOf(hashesVersions ? leaves : leaves.map((leaf) => ({ ...leaf, digest: 0 })));
-  trees.set(arc, tree);
-  return tree;
-}
-
-function leavesOn(store: Items, arc: Pick<Arc, 'from' | 'to'>): readonly Leaf[] {
-  return Object.keys(store).flatMap((key) => {
-    const position = positionOf(key);
-    return isOn(arc, position) ? [{ key, share: shareAlong(arc, position), digest: digestOf(store[key]!.item) }] : [];
-  });
-}
+import { keysUnder, ownTree } from './tree-index.ts';
 
 /** The arcs that both servers replicate. */
 export function sharedArcs(arcs: readonly Arc[], a: NodeId, b: NodeId): readonly Arc[] {
@@ -106,11 +79,11 @@ function startExchange(turn: ServerTurn, peer: NodeId, leaves: readonly TreeNode
   turn.send(peer, { type: 'Exchange', version, leaves, items, answer: false });
 }
 
-function itemsUnder({ routes, disk: { store } }: ServerTurn, leaves: readonly TreeNode[]): KeyedItems {
+function itemsUnder(turn: ServerTurn, leaves: readonly TreeNode[]): KeyedItems {
   return leaves.flatMap(([end, index]) => {
-    const arc = routes.arcs.find(({ to }) => to === end);
-    const keys = arc === undefined ? [] : leavesOn(store, arc).filter(({ share }) => leafOf(share) === index);
-    return keys.map(({ key }) => [key, store[key]!.item] as const);
+    const arc = turn.routes.arcs.find(({ to }) => to === end);
+    const slots = pickKeys(turn.disk.store, arc === undefined ? [] : keysUnder(turn, arc, index));
+    return Object.entries(slots).map(([key, { item }]) => [key, item] as const);
   });
 }
 

@@ -5,6 +5,7 @@
  */
 import { describe, expect, test } from 'vitest';
 import type { ScenarioParts } from '#app/share/scenario.ts';
+import { keyCount, valueAt } from '#base/key-table.ts';
 import plugin from '#protocols/ring/index.ts';
 import { answerOf } from '#protocols/shared/conflicts/node/items.ts';
 import { planOutcome } from '#testing/plan-outcome.ts';
@@ -25,9 +26,9 @@ function run(plan: string, parts: ScenarioParts = {}, ...uncorrected: string[]) 
     violated: record.verdicts().violated.map(({ property }) => property),
     error: record.threw?.params['error'],
     members: membersWith(diskOf('n2')?.ring ?? {}, 'joining', 'normal', 'leaving').join(' '),
-    valuesOn: (id: string) => [answerOf(diskOf(id)?.store['x']?.item ?? null) ?? []].flat().join(' '),
+    valuesOn: (id: string) => [answerOf(valueAt(diskOf(id)?.store, 'x')?.item ?? null) ?? []].flat().join(' '),
     hintsFor: Object.keys(record.world.nodes).flatMap((id) => Object.keys(diskOf(id)?.hints ?? {})),
-    keysOn: (id: string) => Object.keys(diskOf(id)?.store ?? {}).length,
+    keysOn: (id: string) => keyCount(diskOf(id)?.store),
   };
 }
 

@@ -1,6 +1,8 @@
 /** Sends keys to their new replicas (Dynamo §4.9), from a server that is leaving or no longer owns them. */
-import { getOwn } from '#base/own.ts';
-import { isEmpty, withKey, withoutKey } from '#base/table.ts';
+import { KeyFilter } from '#base/key-filter.ts';
+import { toObject, valueAt, withoutValue, withValue } from '#base/key-table.ts';
+import { cachedPerName } from '#base/maps.ts';
+import { isEmpty } from '#base/table.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { sameItem, type Item } from '#protocols/shared/conflicts/node/items.ts';
 import { lacks } from './corrections.ts';
@@ -18,7 +20,7 @@ import { dropKeys, handOverIfMisplaced } from './store.ts';
  */
 export function handOverMisplacedKeys(turn: ServerTurn): void {
   // @why hands-over drops-unasked
-  const misplaced = Object.keys(turn.disk.store).filter(
+  const misplaced = Object.keys(toObject(turn.disk.store)).filter(
     (key) => !allReplicasOf(turn.replicas(key)).includes(turn.self),
   );
   if (misplaced.length === 0) return;
@@ -33,8 +35,9 @@ export function handOverMisplacedKeys(turn: ServerTurn): void {
 
 /** Restarts a key's handover if a leaving server becomes responsible for versions that it has not sent yet. */
 export function includeInHandover({ env, state }: ServerTurn, key: string, item: Item): void {
-  const sent = getOwn(state.handed, key)?.item;
-  if (sent !== undefined && !sameItem(sent, mergedItem(env, sent, item))) state.handed = withoutKey(state.handed, key);
+  const sent = valueAt(state.handed, key)?.item;
+  if (sent !== undefined && !sameItem(sent, mergedItem(env, sent, item)))
+    state.handed = withoutValue(state.handed, key);
 }
 
 /** The recipients of a key: the successors of a leaving server, or all owners if the key is misplaced or has none. */
@@ -75,21 +78,22 @@ function refreshQueue(turn: ServerTurn): readonly QueuedKey[] {
   const isLeaving = turn.status === 'leaving';
   let keepsItem = isLeaving;
   if (lacks(turn.env, 'hand-over-everything')) keepsItem = false;
-  const handed = new Map(Object.entries(turn.state.handed));
+  let { handed } = turn.state;
   const queue: QueuedKey[] = [];
-  for (const [key, sent] of handed) {
+  for (const [key, sent] of Object.entries(toObject(handed))) {
     if (!isLeaving && allReplicasOf(turn.replicas(key)).includes(turn.self)) {
-      handed.delete(key);
+      handed = withoutValue(handed, key);
       continue;
     }
-    const item = (keepsItem ? sent.item : undefined) ?? getOwn(turn.disk.store, key)?.item;
+    const item = (keepsItem ? sent.item : undefined) ?? valueAt(turn.disk.store, key)?.item;
     if (item === undefined) continue;
     const digest = digestOf(item);
     const acks = sent.digest === digest || isLeaving ? sent.acks : [];
-    handed.set(key, { digest, acks, ...(keepsItem && { item }) });
+    const next = { digest, acks, ...(keepsItem && { item }) };
+    if (digest !== sent.digest || next.item !== sent.item) handed = withValue(handed, key, next);
     queue.push({ key, item, acks });
   }
-  turn.state.handed = Object.fromEntries(handed);
+  turn.state.handed = handed;
   return queue;
 }
 
@@ -100,7 +104,7 @@ export function isLatestSent(
   sent: HandedOver,
   digest: number,
 ): boolean {
-  const slot = getOwn(disk.store, key);
+  const slot = valueAt(disk.store, key);
   if (slot === undefined) return false;
   if (lacks(env, 'hand-over-everything') && status === 'leaving') return true;
   return digest === digestOf(sent.item ?? slot.item);
@@ -109,25 +113,28 @@ export function isLatestSent(
 /** A leaving server passes on its hints, and sends each key to the server that replaces it there. */
 export function handOverEverything(turn: ServerTurn): void {
   handOverHints(turn);
-  for (const key in turn.disk.store)
-    if (getOwn(turn.state.handed, key) === undefined)
-      turn.state.handed = withKey(turn.state.handed, key, { digest: 0, acks: [] });
+  for (const key in toObject(turn.disk.store))
+    if (valueAt(turn.state.handed, key) === undefined)
+      turn.state.handed = withValue(turn.state.handed, key, { digest: 0, acks: [] });
   sendHanded(turn);
 }
 
 function handOverHints(turn: ServerTurn): void {
   if (lacks(turn.env, 'hand-over-everything')) return;
   for (const home of membersWith(turn.ring, 'gone'))
-    for (const [key, { item }] of Object.entries(turn.disk.hints[home] ?? {})) includeInHandover(turn, key, item);
+    for (const [key, { item }] of Object.entries(toObject(turn.disk.hints[home]))) includeInHandover(turn, key, item);
   returnHints(turn);
   transferHints(turn);
 }
 
+const undeliveredKeys = cachedPerName(() => new KeyFilter());
+
 export function hasHandedOverEverything(turn: ServerTurn): boolean {
-  const { env, disk, state } = turn;
-  const areKeysDelivered = Object.keys(disk.store).every((key) =>
-    newOwnersOf(turn, key).every((node) => getOwn(state.handed, key)?.acks.includes(node) === true),
-  );
+  const { env, disk, state, ring, self } = turn;
+  const isUndelivered = (key: string): boolean =>
+    valueAt(disk.store, key) !== undefined &&
+    newOwnersOf(turn, key).some((node) => valueAt(state.handed, key)?.acks.includes(node) !== true);
+  const areKeysDelivered = undeliveredKeys(ring, self).filter([disk.store, state.handed], isUndelivered).size === 0;
   if (lacks(env, 'hand-over-everything')) return areKeysDelivered;
   return areKeysDelivered && isEmpty(disk.hints);
 }

@@ -1,5 +1,5 @@
 /** What happens to hints when their holder or their owner leaves the ring. */
-import { getOwn } from '#base/own.ts';
+import { toObject, valueAt } from '#base/key-table.ts';
 import { withoutKey } from '#base/table.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { digestOf } from './items.ts';
@@ -11,7 +11,7 @@ import { dropHint, mergeAllIntoStore, mergeIntoStore } from './store.ts';
 export function returnHints(turn: ServerTurn): void {
   for (const [home, slots] of Object.entries(turn.disk.hints)) {
     if (statusOf(turn.ring, home) !== 'gone') continue;
-    const items = Object.entries(slots).map(([key, { item }]) => [key, item] as const);
+    const items = Object.entries(toObject(slots)).map(([key, { item }]) => [key, item] as const);
     if (items.length > turn.batchSize) {
       mergeAllIntoStore(turn, items, home);
       turn.keep({ hints: withoutKey(turn.disk.hints, home) });
@@ -31,7 +31,7 @@ export function returnHints(turn: ServerTurn): void {
 export function transferHints(turn: ServerTurn): void {
   const { ring, disk, state } = turn;
   const hints = Object.entries(disk.hints)
-    .flatMap(([home, slots]) => Object.entries(slots).map(([key, { item }]) => ({ key, item, home })))
+    .flatMap(([home, slots]) => Object.entries(toObject(slots)).map(([key, { item }]) => ({ key, item, home })))
     .slice(0, turn.batchSize);
   // @why transfers-hints
   const members = membersWith(ring, 'normal').filter((node) => !state.suspects.includes(node));
@@ -45,7 +45,7 @@ export function transferHints(turn: ServerTurn): void {
 
 /** Deletes a hint that another member has stored, unless it has changed since it was sent. */
 export function onHintTransferred(turn: ServerTurn, to: NodeId, home: NodeId, key: string, digest: number): void {
-  const slot = getOwn(turn.disk.hints[home], key);
+  const slot = valueAt(turn.disk.hints[home], key);
   if (slot === undefined) return;
   // @why hint-changed hint-transferred
   if (digestOf(slot.item) !== digest) return turn.note('hint-changed', { key, home });

@@ -1,6 +1,7 @@
 /** Tests the merging of ring membership, and the preference lists derived from it. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { toObject } from '#base/key-table.ts';
 import type { Plain } from '#model/protocol.ts';
 import { ring } from '#protocols/ring/ring.ts';
 import { format } from '#protocols/ring/text/format.ts';
@@ -84,7 +85,7 @@ describe('preference lists', () => {
     const config = { copies: 2, positions: 'n1:0 n2:60 n3:120 n4:180 n5:240 n6:300' };
     const keysOn = (self: string, replicasOnly: Plain) => {
       const disk = format({ store: { x: '1', z: '2' }, replicasOnly }, { ...env(config), self, clients: [], off: [] });
-      return Object.keys(disk.store).join();
+      return Object.keys(toObject(disk.store)).join();
     };
     expect(['n1', 'n2', 'n3', 'n4', 'n5', 'n6'].map((id) => keysOn(id, true))).toEqual(['z', '', 'x', 'x', '', 'z']);
     expect(keysOn('n2', false)).toBe('x,z');

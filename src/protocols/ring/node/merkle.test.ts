@@ -1,7 +1,17 @@
 /** Hash trees are equal for equal data, and differ only on the paths to differing keys. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { childrenOf, DEPTH, depthOf, isLeaf, LEAVES, leafOf, treeOf, type Leaf, type Tree } from './merkle.ts';
+import { groupBy } from '#base/maps.ts';
+import { childrenOf, DEPTH, depthOf, EMPTY_TREE, isLeaf, LEAVES, leafOf, withLeaf, type Tree } from './merkle.ts';
+
+type Leaf = { readonly key: string; readonly share: number; readonly digest: number };
+
+function treeOf(all: readonly Leaf[]): Tree {
+  return [...groupBy(all, ({ share }) => leafOf(share))].reduce(
+    (tree, [leaf, keys]) => withLeaf(tree, leaf, new Map(keys.map(({ key, digest }) => [key, digest]))),
+    EMPTY_TREE,
+  );
+}
 
 const leaves = fc.uniqueArray(
   fc.record({
@@ -46,6 +56,10 @@ test('a comparison finds exactly the leaves that differ, in no more than 1 + 2 d
     }),
     { numRuns: 100 },
   );
+});
+
+test('a tree whose keys have all been removed is empty again', () => {
+  expect(withLeaf(treeOf([{ key: 'x', share: 1, digest: 7 }]), leafOf(1), new Map())).toEqual(EMPTY_TREE);
 });
 
 test('leaves divide an arc into equal parts, and none is left out', () => {

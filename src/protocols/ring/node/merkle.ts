@@ -15,35 +15,22 @@ export const LEAVES = 2 ** DEPTH;
  */
 export type Tree = readonly number[];
 
-/** `share` is the key's relative position along the arc, in (0, 1]. */
-export interface Leaf {
-  readonly key: string;
-  readonly share: number;
-  readonly digest: number;
-}
-
-/** The heap index of the leaf that covers a relative position. */
+/** The heap index of the leaf that covers a relative position along the arc, in (0, 1]. */
 export function leafOf(share: number): number {
   return LEAVES + Math.min(LEAVES - 1, Math.ceil(share * LEAVES) - 1);
 }
 
-const EMPTY: Tree = Array.from({ length: 2 * LEAVES }, () => 0);
+export const EMPTY_TREE: Tree = Array.from({ length: 2 * LEAVES }, () => 0);
 
-export function treeOf(leaves: readonly Leaf[]): Tree {
-  if (leaves.length === 0) return EMPTY;
-  const texts = Array.from({ length: 2 * LEAVES }, () => '');
-  for (const { key, share, digest } of leaves.toSorted((a, b) => (a.key < b.key ? -1 : 1)))
-    texts[leafOf(share)] += `${key}=${digest};`;
-  const tree = Array.from({ length: 2 * LEAVES }, () => 0);
-  for (let i = 2 * LEAVES - 1; i > 0; i -= 1) {
-    const text = isLeaf(i)
-      ? texts[i]!
-      : tree[2 * i] === 0 && tree[2 * i + 1] === 0
-        ? ''
-        : `${tree[2 * i]},${tree[2 * i + 1]}`;
-    tree[i] = text === '' ? 0 : murmur3x32(text);
+/** Replaces the keys of one leaf, which are given with their digests, and rehashes the path from there to the root. */
+export function withLeaf(tree: Tree, leaf: number, digests: ReadonlyMap<string, number>): Tree {
+  const texts = [...digests.keys()].sort().map((key) => `${key}=${digests.get(key)};`);
+  const hashes = tree.with(leaf, texts.length === 0 ? 0 : murmur3x32(texts.join('')));
+  for (let index = leaf >> 1; index > 0; index >>= 1) {
+    const [left, right] = [hashes[2 * index], hashes[2 * index + 1]];
+    hashes[index] = left === 0 && right === 0 ? 0 : murmur3x32(`${left},${right}`);
   }
-  return tree;
+  return hashes;
 }
 
 export function isLeaf(index: number): boolean {

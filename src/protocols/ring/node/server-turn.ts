@@ -1,4 +1,5 @@
 /** One step of a server: its draft state, effects, disk and view of the ring. */
+import { keyCount } from '#base/key-table.ts';
 import { withKey } from '#base/table.ts';
 import type { Env, NodeId } from '#model/protocol.ts';
 import { NamedTurn } from '#protocols/shared/kit/node/turn.ts';
@@ -77,7 +78,7 @@ export class ServerTurn extends NamedTurn<ServerState, Message, ServerDurable, N
     const wanted =
       suspects.length > 0 ||
       this.status === 'leaving' ||
-      Object.keys(handed).length > 0 ||
+      keyCount(handed) > 0 ||
       (ruleOn(env, 'hinted-handoff') && Object.keys(disk.hints).length > 0);
     if (!wanted || probing) return;
     this.state.probing = true;

@@ -1,4 +1,5 @@
 /** Golden tests of single steps. Each file in `testdata/steps` lists choices and their effects. */
+import { toObject } from '#base/key-table.ts';
 import type { NodeRecord } from '#model/world.ts';
 import { cluster } from '#testing/cluster.ts';
 import { golden } from '#testing/datadriven.ts';
@@ -28,7 +29,7 @@ function messageLine(message: Message): string {
 
 function slots(all: Slots): string {
   return (
-    Object.entries(all)
+    Object.entries(toObject(all))
       .map(([key, { item, actor }]) => `${key} ${clockText(item)}${actor === null ? '' : ` as ${actor}`}`)
       .join(' ') || '–'
   );

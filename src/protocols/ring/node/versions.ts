@@ -1,8 +1,8 @@
 /**
  * Creates the version for a write, either numbered in a dotted version vector or stamped with the time of its arrival.
  */
-import { getOwn } from '#base/own.ts';
-import { withKey, withoutKey } from '#base/table.ts';
+import { valueAt, withoutValue, withValue } from '#base/key-table.ts';
+import { withKey } from '#base/table.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { cellsOf, idsOf, type Cell, type Item } from '#protocols/shared/conflicts/node/items.ts';
 import { operationOf, writtenItem } from './items.ts';
@@ -21,7 +21,7 @@ export function reuseVersion(
 ): Pick<Request, 'item' | 'version'> | null {
   const { env, disk } = turn;
   if (!booleanSetting(env, 'failover')) return null;
-  const item = getOwn(home === null ? disk.store : disk.hints[home], key)?.item ?? null;
+  const item = valueAt(home === null ? disk.store : disk.hints[home], key)?.item ?? null;
   const version = idsOf(item).find((id) => operationOf(id) === op);
   // @why reuses-version
   if (version === undefined) return null;
@@ -41,7 +41,7 @@ export function makeVersion(
 ): Pick<Request, 'item' | 'version'> {
   const { env, disk } = turn;
   const { op, command, stamp } = write;
-  const slot = getOwn(home === null ? disk.store : disk.hints[home], command.key);
+  const slot = valueAt(home === null ? disk.store : disk.hints[home], command.key);
   const value = command.op === 'put' ? command.value : null;
   const cell: Cell = { id: `${op}@${turn.self}`, value, at: stamp.at };
   const context = seenBy(write)?.context ?? [];
@@ -91,7 +91,11 @@ function storeVersion(
   const heard = withKey(disk.heard, request.client, request.seq);
   // @why stands-in
   if (home === null) {
-    turn.keep({ heard, names, store: slot === null ? withoutKey(disk.store, key) : withKey(disk.store, key, slot) });
+    turn.keep({
+      heard,
+      names,
+      store: slot === null ? withoutValue(disk.store, key) : withValue(disk.store, key, slot),
+    });
   } else if (slot !== null) {
     turn.state.disk = { ...disk, heard, names };
     setHint(turn, home, key, slot);

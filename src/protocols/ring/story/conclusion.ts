@@ -1,4 +1,5 @@
 /** How a run of the ring turned out: what moved, which copies are missing, and which servers have each write. */
+import { cachedPerName } from '#base/maps.ts';
 import {
   defineConcluder,
   ranked,
@@ -20,7 +21,7 @@ import { isWrite, keyOf } from '#protocols/ring/node/commands.ts';
 import { operationOf } from '#protocols/ring/node/items.ts';
 import { memberInTransit } from '#protocols/ring/node/membership.ts';
 import type { ClaimParams } from '#protocols/ring/node/notes.ts';
-import type { Durable, Message, State } from '#protocols/ring/node/state.ts';
+import type { Durable, Message, ServerDurable, State } from '#protocols/ring/node/state.ts';
 import { ringConclusionStrings } from '#protocols/ring/strings/en-conclusion.ts';
 import { ringStoryStrings } from '#protocols/ring/strings/en-story.ts';
 import { holders, idsOn, versionNamed } from '#protocols/ring/verify/causal-history.ts';
@@ -197,11 +198,15 @@ function writeStatuses({ world, scenario, moments, observed }: End, language: La
     ...carried.flatMap((item) => idsOf(item).map(operationOf)),
     ...states.flatMap(({ forwarded = {} }) => Object.keys(forwarded)),
   ]);
+  // Many writes may be siblings under one key.
+  const writesOn = (withHints: boolean) =>
+    cachedPerName((disk: ServerDurable, key) => new Set(idsOn(disk, key, withHints).map(operationOf)));
+  const [anyWrites, ownWrites] = [writesOn(true), writesOn(false)];
   return ({ op, command }) => {
     const key = keyOf(command)!;
-    const holding = (withHints: boolean): Nodes =>
-      disks.flatMap(([node, disk]) => (idsOn(disk, key, withHints).map(operationOf).includes(op) ? [node] : []));
-    const [servers, owners] = [holding(true), holding(false)];
+    const holding = (writes: typeof ownWrites): Nodes =>
+      disks.flatMap(([node, disk]) => (writes(disk, key).has(op) ? [node] : []));
+    const [servers, owners] = [holding(anyWrites), holding(ownWrites)];
     const hinted = servers.filter((node) => !owners.includes(node));
     if (servers.length > 0) return { fate: 'stored', servers, say: (writes) => strings.stored(writes, owners, hinted) };
     const version = versionNamed(observed, key, versions.get(op) ?? '');

@@ -1,5 +1,5 @@
 /** The lines of the ring's story about storing copies, hinted handoff and anti-entropy. */
-import { getOwn } from '#base/own.ts';
+import { toObject, valueAt } from '#base/key-table.ts';
 import { joinSentences } from '#base/prose.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { reaches } from '#model/reach.ts';
@@ -19,7 +19,7 @@ const MOST_DISCARDS = 2;
 /** The node's one version of a key, if timestamps decide between versions. */
 function winnerIn(world: RingScene['world'], key: string, { node, state: { env } }: RingScene): Cell | undefined {
   if (conflicts(env) !== 'last-writer-wins' || !ruleOn(env, 'greatest-timestamp')) return undefined;
-  return cellsOf(getOwn(contents(world.nodes[node])?.store, key)?.item ?? null)[0];
+  return cellsOf(valueAt(contents(world.nodes[node])?.store, key)?.item ?? null)[0];
 }
 
 /**
@@ -58,7 +58,7 @@ function arrivalLine(
   const message = messageOf(scene);
   // A ring that comes with a message can also turn hints into copies.
   if (message === undefined || !('key' in message) || message.key !== key) return null;
-  const item = getOwn(scene.state.disk.store, key)?.item ?? null;
+  const item = valueAt(scene.state.disk.store, key)?.item ?? null;
   const same = () => [message.type, key, digestOf(item), isNew];
   const discard = discardLine(strings, key, scene);
   if (discard !== null) return discard;
@@ -88,7 +88,7 @@ function arrivalLine(
     same: () => cell.id,
     say(_, { nodes, world }) {
       const hasSiblings = (node: NodeId) =>
-        cellsOf(getOwn(contents(world.nodes[node])?.store, key)?.item ?? null).length > 1;
+        cellsOf(valueAt(contents(world.nodes[node])?.store, key)?.item ?? null).length > 1;
       return strings.replicates(nodes, write, nodes.filter(hasSiblings));
     },
   };
@@ -110,7 +110,8 @@ export function replicaLines(strings: RingStoryStrings): RingLines {
 
 export function hintLines(strings: RingStoryStrings): RingLines {
   const { names } = strings;
-  const hintAt = ({ state }: RingScene, home: string, key: string) => getOwn(state.disk.hints[home], key)?.item ?? null;
+  const hintAt = ({ state }: RingScene, home: string, key: string) =>
+    valueAt(state.disk.hints[home], key)?.item ?? null;
   return {
     'keeps-for': {
       name: names.hint,
@@ -145,8 +146,8 @@ export function hintLines(strings: RingStoryStrings): RingLines {
 /** The keys of which this server and its peer store different versions. */
 function keysThatDiffer(peer: NodeId, { world, state }: RingScene): readonly string[] {
   const theirs = contents(world.nodes[peer])?.store;
-  return Object.entries(state.disk.store).flatMap(([key, { item }]) => {
-    const other = getOwn(theirs, key);
+  return Object.entries(toObject(state.disk.store)).flatMap(([key, { item }]) => {
+    const other = valueAt(theirs, key);
     return other !== undefined && digestOf(other.item) !== digestOf(item) ? [key] : [];
   });
 }

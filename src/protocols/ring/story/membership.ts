@@ -1,5 +1,5 @@
 /** The lines of the ring's story about joining and leaving. */
-import { getOwn } from '#base/own.ts';
+import { valueAt } from '#base/key-table.ts';
 import { joinSentences } from '#base/prose.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { reaches } from '#model/reach.ts';
@@ -68,7 +68,7 @@ export function joinLines(strings: RingStoryStrings): RingLines {
         const { reassigned, keys } = countMoves(state.env, node, was, world);
         const copies = keys.filter(({ gainedBy, moves }) => gainedBy.includes(node) && !moves.ring);
         const lacking = keys.filter(
-          ({ key, gainedBy }) => gainedBy.includes(node) && !Object.hasOwn(state.disk.store, key),
+          ({ key, gainedBy }) => gainedBy.includes(node) && valueAt(state.disk.store, key) === undefined,
         );
         const text = strings.serves(node, reassigned.length, keys.length, copies.length);
         return lacking.length === 0 ? text : joinSentences([text, strings.lacksKeys(lacking.map(({ key }) => key))]);
@@ -115,7 +115,7 @@ export function leaveLines(strings: RingStoryStrings): RingLines {
       name: names.cleanUp,
       weight: 'result',
       // A server that is leaving keeps its keys until it has left.
-      skip: ({ key }, { state }) => getOwn(state.disk.store, key) !== undefined,
+      skip: ({ key }, { state }) => valueAt(state.disk.store, key) !== undefined,
       same: oncePerRing,
       say: (_, { node, all }) => strings.deletesCopies(node, [...new Set(all.map(({ key }) => key))]),
     },

@@ -1,5 +1,5 @@
 /** What a ring's clients can still do after a fault. It speaks of one key, because each key has its own replicas. */
-import { getOwn } from '#base/own.ts';
+import { toObject, valueAt } from '#base/key-table.ts';
 import type { Language } from '#model/language.ts';
 import type { NodeId, OpId } from '#model/protocol.ts';
 import { contactsOf, runningAmong } from '#model/reach.ts';
@@ -124,7 +124,7 @@ export function describeChange(
   const routes = routesOf(env, ring);
   const awaited = isJoining
     ? missingArcs({ routes, self: node, state }).map(([from]) => from)
-    : Object.entries(state.handed).flatMap(([key, { acks }]) => {
+    : Object.entries(toObject(state.handed)).flatMap(([key, { acks }]) => {
         const { natural, future } = routes.at(positionOf(key));
         const successors = future.filter((id) => !natural.includes(id));
         return (successors.length > 0 ? successors : future).filter((id) => !acks.includes(id));
@@ -196,7 +196,7 @@ function hintPredictions(
 ): Predictions {
   const hints = running.flatMap((node) =>
     contactsOf(world, node, members)
-      .filter((home) => getOwn(disks.get(node)!.hints[home], key) !== undefined)
+      .filter((home) => valueAt(disks.get(node)!.hints[home], key) !== undefined)
       .map((home) => [node, home] as const),
   );
   if (hints.length === 0 || !isPrompt) return [];

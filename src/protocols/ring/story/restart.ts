@@ -1,8 +1,11 @@
 /** What a restarted server of the ring keeps, loses and forgets, and what it does next. */
 import { canonical } from '#base/fingerprint.ts';
-import { getOwn } from '#base/own.ts';
+import { toObject, valueAt } from '#base/key-table.ts';
 import type { Recovery, Restart } from '#model/story.ts';
 import type { Durable, Message, Slots, ServerState } from '#protocols/ring/node/state.ts';
+import { countHints } from '#protocols/ring/node/store.ts';
+import { changedItems } from '#protocols/ring/verify/copies.ts';
+import { sameItem } from '#protocols/shared/conflicts/node/items.ts';
 import { receiversOf } from '#protocols/shared/kit/story/events.ts';
 import type { RestartStrings } from '#protocols/shared/kit/strings/en-restart.ts';
 
@@ -14,8 +17,9 @@ export function describeRestart(
   const stored = disk ?? state.disk;
   const had = memory?.disk ?? oldDisk ?? stored;
   const changed = missingKeys(had.store, stored.store);
-  const keys = Object.keys(stored.store).filter((key) => !changed.includes(key));
-  const hints = Object.values(stored.hints).flatMap(Object.keys).length;
+  const isChanged = new Set(changed);
+  const keys = Object.keys(toObject(stored.store)).filter((key) => !isChanged.has(key));
+  const hints = countHints(stored);
   const lostHints = Object.entries(had.hints).flatMap(([home, slots]) => missingKeys(slots, stored.hints[home])).length;
   const hasRing = canonical(had.ring) === canonical(stored.ring);
   const requests = Object.keys(memory?.requests ?? {}).length;
@@ -40,6 +44,8 @@ export function describeRestart(
 }
 
 /** The keys whose versions are not the same in `stored`. */
-function missingKeys(had: Slots, stored: Slots = {}): readonly string[] {
-  return Object.keys(had).filter((key) => canonical(had[key]!.item) !== canonical(getOwn(stored, key)?.item ?? null));
+function missingKeys(had: Slots, stored: Slots | undefined): readonly string[] {
+  return [...changedItems(stored, had)].flatMap(([key, item]) =>
+    sameItem(item, valueAt(stored, key)?.item ?? null) ? [] : [key],
+  );
 }

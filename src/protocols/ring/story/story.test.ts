@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { keyCount, valueAt } from '#base/key-table.ts';
 import { presetNamed } from '#model/scenario-preset.ts';
 import { parsePlan } from '#model/text.ts';
 import ring from '#protocols/ring/index.ts';
@@ -74,7 +75,7 @@ test('a deleted value that a late coordinator brings back is a failure without a
 });
 
 const has = (slots: Slots | undefined, key: string, value: string) =>
-  cellsOf(slots?.[key]?.item ?? null).some((cell) => cell.value === value);
+  cellsOf(valueAt(slots, key)?.item ?? null).some((cell) => cell.value === value);
 const holds = ({ disk }: ServerState, key: string, value: string) =>
   [disk.store, ...Object.values(disk.hints)].some((one) => has(one, key, value));
 
@@ -137,7 +138,7 @@ const CLAIMS: readonly Claim<ServerState>[] = [
     `${NODE} has confirmed (\\w+), so ${NODE} deletes its hint`,
     (evidence, home, key, node) =>
       responders(evidence, node, 'HandoffOk').includes(home) &&
-      evidence.during(node, ({ disk }) => disk.hints[home]?.[key] === undefined),
+      evidence.during(node, ({ disk }) => valueAt(disk.hints[home], key) === undefined),
   ],
   [
     `${NODE} joins the ring.*? and asks ${NODES} for the keys on its (?:(\\d+) )?arc`,
@@ -149,8 +150,7 @@ const CLAIMS: readonly Claim<ServerState>[] = [
     ({ during }, node, owned, others) =>
       during(
         node,
-        ({ disk }) =>
-          disk.ring[node]?.status === 'normal' && Object.keys(disk.store).length === +owned + (+others || 0),
+        ({ disk }) => disk.ring[node]?.status === 'normal' && keyCount(disk.store) === +owned + (+others || 0),
       ),
   ],
   [

@@ -1,4 +1,5 @@
 /** What a conclusion says about the versions of the user's key: where they are, and whether they conflict. */
+import { valueAt } from '#base/key-table.ts';
 import type { EndOfRun, Statement } from '#model/conclusion.ts';
 import type { Language } from '#model/language.ts';
 import type { NodeId } from '#model/protocol.ts';
@@ -7,7 +8,7 @@ import { knownItem } from '#protocols/ring/node/store.ts';
 import { ringConclusionStrings } from '#protocols/ring/strings/en-conclusion.ts';
 import { idsOn } from '#protocols/ring/verify/causal-history.ts';
 import { stopOf, type CountedKey } from '#protocols/ring/view/census.ts';
-import { cellsOf, type Item } from '#protocols/shared/conflicts/node/items.ts';
+import { cellsOf, idsNotIn, type Item } from '#protocols/shared/conflicts/node/items.ts';
 import { joinIfShort } from '#protocols/shared/kit/story/conclusion.ts';
 import { serverConclusionStrings } from '#protocols/shared/kit/strings/en-conclusion.ts';
 import type { Situation } from './situation.ts';
@@ -37,7 +38,7 @@ export function tellVersions(
   const cells = currentVersions(situation);
   const newest = cells.map(({ id }) => operationOf(id));
   const isComplete = (node: NodeId): boolean =>
-    newest.every((op) => disks.has(node) && idsOn(disks.get(node)!, key, false).map(operationOf).includes(op));
+    idsNotIn(newest, disks.has(node) ? idsOn(disks.get(node)!, key, false).map(operationOf) : []).length === 0;
   const current = replicas.filter(isComplete);
   const live = census.find((column) => column.key === key)?.holders.filter(isComplete) ?? [];
   const stopped = current.filter((node) => stopOf(situation.world, node) !== null);
@@ -52,12 +53,13 @@ export function tellVersions(
   };
   const hints = [...disks].flatMap(([node, disk]) =>
     Object.entries(disk.hints).flatMap(([home, slots]) =>
-      Object.hasOwn(slots, key) ? [strings.keepsHint(node, home, current.includes(home))] : [],
+      valueAt(slots, key) !== undefined ? [strings.keepsHint(node, home, current.includes(home))] : [],
     ),
   );
   const [text, ...rest] = joinIfShort([tellCopies(), ...hints]);
+  const isNewest = new Set(newest);
   const writes = end.operations.filter(
-    ({ op, returned }) => newest.includes(op) && returned !== null && returned.outcome !== 'fail',
+    ({ op, returned }) => isNewest.has(op) && returned !== null && returned.outcome !== 'fail',
   );
   const about = writes.map(({ op }) => op);
   const unaware = writes.find(({ returned }) => returned?.outcome === 'unknown');

@@ -3,6 +3,7 @@
  * the run, and `members` lists the servers that this one thinks are on the ring. With `replicasOnly: true`, the server
  * keeps only the keys of which it is a replica, so all servers can share one description whatever the settings are.
  */
+import { tableOf } from '#base/key-table.ts';
 import type { Env, Plain } from '#model/protocol.ts';
 import { serversOn, storeOn, type Fields } from '#protocols/shared/kit/text/disk.ts';
 import type { Item } from '#protocols/shared/conflicts/node/items.ts';
@@ -32,5 +33,5 @@ export function format(disk: Plain, env: Env): ServerDurable {
         : { entries: [], anonymous: [cell] };
     return [key, { item, actor: null }] as const;
   });
-  return { ...emptyDisk(env), ring, store: Object.fromEntries(slots) };
+  return { ...emptyDisk(env), ring, store: tableOf(Object.fromEntries(slots)) };
 }

@@ -1,6 +1,6 @@
 /** Records the removals, overlapping moves and forgotten changes of the ring, and the writes that they endanger. */
+import { differingKeys, toObject, valueAt, withValue } from '#base/key-table.ts';
 import type { NodeId } from '#model/protocol.ts';
-import { withKey } from '#base/table.ts';
 import { isForward, sameRing } from '#protocols/ring/node/membership.ts';
 import { allReplicasOf, type Cluster } from '#protocols/ring/node/routes.ts';
 import { holders, type CausalHistory, type KnownVersion } from './causal-history.ts';
@@ -34,14 +34,15 @@ export function observeConflicts(observed: Written, moment: RingMoment, was: Rin
 /** Records the writes that a server has just deleted because it is no longer a replica of their key. */
 export function observeMovedKeys(observed: Written, { id: node, before, after }: Changed): void {
   if (before === null || after === null || observed.commands.length === 0) return;
-  for (const [key, versions] of Object.entries(observed.versions)) {
-    const isDeleted = Object.hasOwn(before.store, key) && !Object.hasOwn(after.store, key);
-    if (!isDeleted || allReplicasOf(replicasOn(observed, after.ring, key)).includes(node)) continue;
+  for (const key of differingKeys(before.store, after.store)) {
+    const versions = valueAt(observed.versions, key);
+    if (versions === undefined || valueAt(after.store, key) !== undefined) continue;
+    if (allReplicasOf(replicasOn(observed, after.ring, key)).includes(node)) continue;
     const marked = versions.map((version) => {
       const { movedFrom = [] } = version;
       return movedFrom.includes(node) ? version : { ...version, movedFrom: [...movedFrom, node] };
     });
-    observed.versions = withKey(observed.versions, key, marked);
+    observed.versions = withValue(observed.versions, key, marked);
   }
 }
 
@@ -70,9 +71,12 @@ export function endanger(
   observed: Written,
   cause: NonNullable<KnownVersion['endangeredBy']>,
   isAffected: (version: KnownVersion) => boolean,
+  keys: readonly string[] = Object.keys(toObject(observed.versions)),
 ): void {
   const mark = (version: KnownVersion): KnownVersion =>
     isAffected(version) ? { endangeredBy: cause, ...version } : version;
-  for (const [key, versions] of Object.entries(observed.versions))
-    observed.versions = withKey(observed.versions, key, versions.map(mark));
+  for (const key of keys) {
+    const versions = valueAt(observed.versions, key) ?? [];
+    if (versions.some(isAffected)) observed.versions = withValue(observed.versions, key, versions.map(mark));
+  }
 }

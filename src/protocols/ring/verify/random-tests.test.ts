@@ -1,4 +1,5 @@
 /** All properties hold under random faults, and the runs make progress. */
+import { toObject } from '#base/key-table.ts';
 import {
   consecutiveSeeds,
   expectCompleteNotes,
@@ -27,7 +28,7 @@ function restless({ nodes }: World): readonly string[] {
     return [
       ...Object.keys((node as ServerState).requests),
       ...Object.keys((node as ServerState).forwarded ?? {}),
-      ...Object.keys((node as ServerState).handed),
+      ...Object.keys(toObject((node as ServerState).handed)),
       ...Object.keys((node as ServerState).disk.hints),
     ].map((what) => `${id} ${what}`);
   });

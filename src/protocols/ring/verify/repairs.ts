@@ -1,13 +1,22 @@
 /** The observer's record of repair: pending hints and read repairs, and hash tree comparisons. */
-import { getOwn } from '#base/own.ts';
+import {
+  differingKeysInOrder,
+  EMPTY_TABLE,
+  toObject,
+  valueAt,
+  withoutValue,
+  withValue,
+  type KeyTable,
+} from '#base/key-table.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
 import { idsOf } from '#protocols/shared/conflicts/node/items.ts';
 import type { ServerDurable } from '#protocols/ring/node/state.ts';
 import { idsOn, containsVersion, type CausalHistory } from './causal-history.ts';
+import type { Changed, RingMoment } from './records.ts';
 
-/** `node` keeps versions for `home`, or a read that it coordinated found `home` to lack them. */
+/** A read that `node` coordinated found `home` to lack these versions. */
 export interface PendingRepair {
-  readonly what: 'hint' | 'repair';
+  readonly what: 'repair';
   readonly node: NodeId;
   readonly home: NodeId;
   readonly key: string;
@@ -15,27 +24,55 @@ export interface PendingRepair {
   readonly since: Millis;
 }
 
+/** The versions that `node` keeps for `home`, and since when. */
+export interface PendingHints {
+  readonly what: 'hint';
+  readonly node: NodeId;
+  readonly home: NodeId;
+  readonly keys: KeyTable<Pick<PendingRepair, 'ids' | 'since'>>;
+}
+
+type Pending = PendingRepair | PendingHints;
+
 export function isRepaired(
   history: CausalHistory,
   disk: ServerDurable | null,
   { key, ids }: Pick<PendingRepair, 'key' | 'ids'>,
 ): boolean {
   const there = disk === null ? [] : idsOn(disk, key, false);
-  const wanted = (getOwn(history.versions, key) ?? []).filter(({ id }) => ids.includes(id));
+  const wanted = (valueAt(history.versions, key) ?? []).filter(({ id }) => ids.includes(id));
   return wanted.every(containsVersion(history, key, there));
 }
 
 /** Updates the pending hints of a server. Hints that it already had keep their age. */
-export function withHints(waiting: readonly PendingRepair[], node: NodeId, { hints }: ServerDurable, now: Millis) {
-  const before = waiting.filter((waits) => waits.what === 'hint' && waits.node === node);
-  const kept = Object.entries(hints).flatMap(([home, slots]) =>
-    Object.entries(slots).map(([key, { item }]): PendingRepair => {
-      const ids = idsOf(item);
-      const same = before.find((waits) => waits.home === home && waits.key === key && waits.ids.join() === ids.join());
-      return same ?? { what: 'hint', node, home, key, ids, since: now };
-    }),
-  );
-  return [...waiting.filter((waits) => !before.includes(waits)), ...kept];
+export function withHints(
+  waiting: readonly Pending[],
+  { world, choice }: RingMoment,
+  { id: node, before, after }: Changed,
+) {
+  const isOwn = (waits: Pending): waits is PendingHints => waits.what === 'hint' && waits.node === node;
+  // What a crash leaves on disk may have its keys in another order.
+  const isReloaded = choice?.type === 'restart' || world.nodes[node]!.status === 'down';
+  const kept = Object.entries(after!.hints).map(([home, slots]): PendingHints => {
+    const known = waiting.filter(isOwn).find((waits) => waits.home === home)?.keys;
+    const earlier = known === undefined || isReloaded ? undefined : before?.hints[home];
+    let keys: PendingHints['keys'] = earlier === undefined ? EMPTY_TABLE : known!;
+    for (const key of differingKeysInOrder(slots, earlier)) {
+      const item = valueAt(slots, key)?.item;
+      const [ids, old] = [idsOf(item ?? null), valueAt(known, key)];
+      const hint = old?.ids.join() === ids.join() ? old : { ids, since: world.now };
+      keys = item === undefined ? withoutValue(keys, key) : withValue(keys, key, hint);
+    }
+    return { what: 'hint', node, home, keys };
+  });
+  return [...waiting.filter((waits) => !isOwn(waits)), ...kept];
+}
+
+/** Lists each key of the hints on its own. */
+export function listPending(waits: Pending): readonly (Omit<PendingRepair, 'what'> & Pick<Pending, 'what'>)[] {
+  if (waits.what === 'repair') return [waits];
+  const { keys, ...about } = waits;
+  return Object.entries(toObject(keys)).map(([key, hint]) => ({ ...about, key, ...hint }));
 }
 
 /** The latest level-by-level comparison of two servers' trees. One equal and one unequal round are kept per pair. */

@@ -1,5 +1,5 @@
 /** The requests on the card of a server of the ring. */
-import { getOwn } from '#base/own.ts';
+import { valueAt } from '#base/key-table.ts';
 import type { ActionContext, ActionOffer, Actions, RouteContext } from '#model/actions.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { contactsOf, runningAmong } from '#model/reach.ts';
@@ -59,10 +59,10 @@ export const ringActions: Actions = {
 /** A write replaces only the versions that its client has read (Dynamo §4.4), so the client reads any that it lacks. */
 function missingRead(client: NodeId, { world, scenario }: RouteContext, key: string): string | null {
   const state = world.nodes[client]?.state as RingClientState | null | undefined;
-  const seen = getOwn(state?.contexts, key)?.context ?? [];
+  const seen = valueAt(state?.contexts, key)?.context ?? [];
   const isBehind = runningAmong(world, scenario.servers).some((server) => {
     const { env, disk } = world.nodes[server]!.state as ServerState;
-    const item = getOwn(disk.store, key)?.item;
+    const item = valueAt(disk.store, key)?.item;
     return item != null && conflicts(env) === 'siblings' && !join(item).every((dot) => covers(seen, dot));
   });
   return isBehind ? `get ${key}` : null;

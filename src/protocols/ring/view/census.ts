@@ -1,5 +1,6 @@
 /** The state of every copy of every key, read from the servers' disks. The grid draws it, and the conclusion counts it. */
-import { getOwn } from '#base/own.ts';
+import { valueAt } from '#base/key-table.ts';
+import { cachedPerObject } from '#base/maps.ts';
 import type { Env, NodeId } from '#model/protocol.ts';
 import { contactsOf, reaches, runningAmong } from '#model/reach.ts';
 import type { CopyState, KeyColumn, KeyCopy } from '#model/server-ring.ts';
@@ -8,7 +9,7 @@ import { statusOf } from '#protocols/ring/node/membership.ts';
 import { allReplicasOf, positionOf, type Replicas } from '#protocols/ring/node/routes.ts';
 import type { KeyedItems, Message } from '#protocols/ring/node/state.ts';
 import { memoryOf, type RingWorld } from '#protocols/ring/verify/records.ts';
-import { cellsOf, idsOf, type Item } from '#protocols/shared/conflicts/node/items.ts';
+import { cellsOf, idsNotIn, idsOf, type Item } from '#protocols/shared/conflicts/node/items.ts';
 import { hasLostWrite, type RingContents } from './contents.ts';
 
 export interface CountedKey extends KeyColumn {
@@ -49,21 +50,22 @@ const writesIn = (item: Item | null): readonly string[] => idsOf(item).map(opera
 
 export function compareCopies({ observed: { config, servers }, disks }: RingContents, key: string) {
   const places = [...disks.values()].flatMap(({ store, hints }) => [store, ...Object.values(hints)]);
-  const items = places.flatMap((slots) => getOwn(slots, key)?.item ?? []);
+  const items = places.flatMap((slots) => valueAt(slots, key)?.item ?? []);
   // The newest version is the one that a server with all of its rules would keep.
   const env: Env = { self: '', servers, clients: [], config, off: [] };
   const merged = items.reduce<Item | null>((all, item) => mergedItem(env, all, item), null);
   const newest = writesIn(merged);
-  const isComplete = (item: Item): boolean => newest.every((write) => writesIn(item).includes(write));
+  const isComplete = cachedPerObject((item: Item): boolean => idsNotIn(newest, writesIn(item)).length === 0);
+  const hasReplaced = (item: Item): boolean => idsNotIn(writesIn(item), newest).length > 0;
   return {
     hasConflict: new Set(cellsOf(merged).map(({ value }) => value)).size > 1,
-    isStale: (item: Item): boolean =>
-      !isComplete(item) && (items.some(isComplete) || writesIn(item).some((write) => !newest.includes(write))),
+    isStale: (item: Item): boolean => !isComplete(item) && (items.some(isComplete) || hasReplaced(item)),
     /** The concurrent values that a copy lacks. There are none if one of its own versions has been replaced. */
-    missingSiblings: (item: Item): readonly string[] =>
-      writesIn(item).every((write) => newest.includes(write))
-        ? cellsOf(merged).flatMap(({ id, value }) => (writesIn(item).includes(operationOf(id)) ? [] : (value ?? [])))
-        : [],
+    missingSiblings(item: Item): readonly string[] {
+      if (hasReplaced(item)) return [];
+      const writes = new Set(writesIn(item));
+      return cellsOf(merged).flatMap(({ id, value }) => (writes.has(operationOf(id)) ? [] : (value ?? [])));
+    },
   };
 }
 
@@ -81,7 +83,7 @@ function awaitsHandover(
     const { disk, requests } = memoryOf(world.nodes[id])!;
     return behind.includes(id)
       ? Object.values(requests).some((one) => one.key === key && one.kind === 'put' && !(node in one.asked))
-      : !natural.includes(id) && !future.includes(id) && getOwn(disk.store, key) !== undefined;
+      : !natural.includes(id) && !future.includes(id) && valueAt(disk.store, key) !== undefined;
   });
 }
 
@@ -95,7 +97,7 @@ function countKey(
   const replicas = routes.at(positionOf(key));
   const { isStale, hasConflict } = compareCopies(contents, key);
   const isLost = hasLostWrite(contents, key);
-  const itemOn = (node: NodeId): Item | undefined => getOwn(disks.get(node)?.store, key)?.item;
+  const itemOn = (node: NodeId): Item | undefined => valueAt(disks.get(node)?.store, key)?.item;
   const isCurrent = (item: Item | undefined): boolean => item !== undefined && !isStale(item);
   const isComing = (node: NodeId): boolean =>
     deliveries.some((one) => one.to === node && one.key === key && isCurrent(one.item)) ||
@@ -114,7 +116,8 @@ function countKey(
 
   const cells: { [node: NodeId]: KeyCopy } = {};
   for (const node of observed.servers) {
-    const [home] = Object.entries(disks.get(node)?.hints ?? {}).find(([, slots]) => Object.hasOwn(slots, key)) ?? [];
+    const [home] =
+      Object.entries(disks.get(node)?.hints ?? {}).find(([, slots]) => valueAt(slots, key) !== undefined) ?? [];
     const state = stateOn(node) ?? (home === undefined ? null : 'hint');
     const isStored = itemOn(node) !== undefined && state !== 'dropped';
     const wasStored = state === 'dropped' || (isStored && !move?.gainedBy.includes(node));

@@ -1,5 +1,5 @@
 /** The data that the ring's panels share. */
-import { getOwn } from '#base/own.ts';
+import { toObject, valueAt } from '#base/key-table.ts';
 import type { RingKey } from '#model/panels.ts';
 import type { Env } from '#model/protocol.ts';
 import type { Moment } from '#model/world.ts';
@@ -20,9 +20,11 @@ export function ringContents(moment: RingMoment, observed: RingObserved, run: re
   if (ring === null) return null;
   const disks = new Map(disksIn(world));
   // A key whose last copy is gone is still shown, unless it was deleted.
-  const written = Object.keys(observed.versions).filter((key) => acknowledgedVersions(observed, key).length > 0);
+  const written = Object.keys(toObject(observed.versions)).filter(
+    (key) => acknowledgedVersions(observed, key).length > 0,
+  );
   const expected = [...keysIn((run[0] as RingMoment | undefined)?.world ?? world), ...written].filter(
-    (key) => getOwn(observed.versions, key)?.at(-1)?.value !== null,
+    (key) => valueAt(observed.versions, key)?.at(-1)?.value !== null,
   );
   const keys = [...new Set([...keysIn(world), ...expected])].toSorted();
   /** Servers whose ring differs from the newest one. */
@@ -81,9 +83,9 @@ export function hasLostWrite({ observed, disks }: RingContents, key: string): bo
 export function agreementOf(contents: RingContents, key: string) {
   const { routes, disks } = contents;
   const { natural } = routes.at(positionOf(key));
-  const copies = natural.map((node) => getOwn(disks.get(node)?.store, key)?.item ?? null);
+  const copies = natural.map((node) => valueAt(disks.get(node)?.store, key)?.item ?? null);
   const hinted = [...disks].flatMap(([node, { hints }]) =>
-    Object.values(hints).some((slots) => getOwn(slots, key) !== undefined) ? [node] : [],
+    Object.values(hints).some((slots) => valueAt(slots, key) !== undefined) ? [node] : [],
   );
   const states: readonly (readonly [RingKey['state'], boolean])[] = [
     ['lost', hasLostWrite(contents, key)],

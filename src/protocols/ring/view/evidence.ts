@@ -1,12 +1,12 @@
 /** The words beside a server's copy that explain what happened to it. An uneventful first write has none. */
-import { getOwn } from '#base/own.ts';
+import { valueAt } from '#base/key-table.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { booleanSetting } from '#protocols/ring/node/settings.ts';
 import type { ViewStrings } from '#protocols/ring/strings/en-view.ts';
 import { containsVersion, idsOn, versionNamed } from '#protocols/ring/verify/causal-history.ts';
 import { diskOf, memoryOf } from '#protocols/ring/verify/records.ts';
 import { isRepaired } from '#protocols/ring/verify/repairs.ts';
-import { answerOf, idsOf, type Item } from '#protocols/shared/conflicts/node/items.ts';
+import { answerOf, idsNotIn, idsOf, type Item } from '#protocols/shared/conflicts/node/items.ts';
 import { agreementOf, type RingContents } from './contents.ts';
 import type { OperationFocus } from './focus.ts';
 
@@ -18,7 +18,7 @@ export function isUnsynced({ world }: RingContents, node: NodeId, key: string, i
   const record = world.nodes[node]!;
   if (record.unsynced.length === 0) return false;
   const disk = diskOf(record);
-  return disk === null || idsOf(item).some((id) => !idsOn(disk, key, true).includes(id));
+  return disk === null || idsNotIn(idsOf(item), idsOn(disk, key, true)).length > 0;
 }
 
 /** A copy's timestamp, or else its version number if another version has the same one. */
@@ -30,17 +30,19 @@ export function versionNote(contents: RingContents, key: string, item: Item, say
 
 /** The number of one of the copy's versions, if another version has it too. */
 function reusedDot({ observed }: RingContents, key: string, item: Item): string | null {
-  const versions = getOwn(observed.versions, key) ?? [];
+  const versions = valueAt(observed.versions, key) ?? [];
+  const ids = idsOf(item);
   const reused = versions
-    .filter(({ id }) => idsOf(item).includes(id))
+    .filter(({ id }) => ids.includes(id))
     .find(({ id, dot }) => versions.some((other) => other.id !== id && other.dot?.join() === dot?.join()));
   return reused?.dot?.join(':') ?? null;
 }
 
 /** Whether a copy has a reused number, and no later write has seen it. It only looks stale, because of that number. */
 export function hasTwin(contents: RingContents, key: string, item: Item): boolean {
-  const versions = getOwn(contents.observed.versions, key) ?? [];
-  const isSuperseded = versions.some(({ past }) => idsOf(item).some((id) => past.includes(id)));
+  const versions = valueAt(contents.observed.versions, key) ?? [];
+  const ids = idsOf(item);
+  const isSuperseded = versions.some(({ past }) => past.some((id) => ids.includes(id)));
   return !isSuperseded && reusedDot(contents, key, item) !== null;
 }
 
@@ -49,7 +51,7 @@ export function formerValues({ focus, observed, disks }: RingContents, node: Nod
   const former = focus.former[node];
   if (former?.key !== key || former.home !== null || valuesOf(former.item).length === 0) return null;
   const ids = disks.has(node) ? idsOn(disks.get(node)!, key, true) : [];
-  if (idsOf(former.item).every((id) => ids.includes(id))) return null;
+  if (idsNotIn(idsOf(former.item), ids).length === 0) return null;
   const isKept = containsVersion(observed, key, ids);
   const versions = idsOf(former.item).flatMap((id) => versionNamed(observed, key, id) ?? []);
   // A server without a copy may have deleted it on purpose.
@@ -84,6 +86,6 @@ export function decisionRemark(
 export function undeliveredTo({ focus, observed, disks }: RingContents, node: NodeId, key: string): NodeId | null {
   const former = focus.former[node];
   if (former?.key !== key || former.home === null) return null;
-  if (getOwn(disks.get(node)?.hints[former.home], key) !== undefined) return null;
+  if (valueAt(disks.get(node)?.hints[former.home], key) !== undefined) return null;
   return isRepaired(observed, disks.get(former.home) ?? null, { key, ids: idsOf(former.item) }) ? null : former.home;
 }

@@ -1,5 +1,5 @@
 /** What the picture and the conclusion are about: the latest request, change of the membership and fault. */
-import { getOwn } from '#base/own.ts';
+import { valueAt } from '#base/key-table.ts';
 import { withoutKey } from '#base/table.ts';
 import type { Choice } from '#model/choice.ts';
 import type { Millis, NodeId, OpId } from '#model/protocol.ts';
@@ -15,7 +15,7 @@ import {
   type RingMoment,
   type RingWorld,
 } from '#protocols/ring/verify/records.ts';
-import { idsOf, type Item } from '#protocols/shared/conflicts/node/items.ts';
+import { idsNotIn, idsOf, type Item } from '#protocols/shared/conflicts/node/items.ts';
 
 const DECISIONS = [
   'stamp-too-small',
@@ -126,7 +126,7 @@ function trackEffect(focus: Focus, effect: RingMoment['effects'][number], node: 
 /** A server's own copy comes before its hints. */
 function copiesOn(disk: Disk, key: string): readonly FormerCopy[] {
   return [[null, disk?.store] as const, ...Object.entries(disk?.hints ?? {})].flatMap(([home, slots]) => {
-    const item = getOwn(slots, key)?.item;
+    const item = valueAt(slots, key)?.item;
     return item === undefined ? [] : [{ key, item, home }];
   });
 }
@@ -140,7 +140,7 @@ function trackCopies(focus: Focus, change: Changed | null, isRunning: boolean): 
     return { ...focus, former: withoutKey(focus.former, change.id) };
   const gone = before.find(({ item, home }) => {
     const now = after.find((copy) => copy.home === home);
-    return now === undefined || (home === null && idsOf(item).some((id) => !idsOf(now.item).includes(id)));
+    return now === undefined || (home === null && idsNotIn(idsOf(item), idsOf(now.item)).length > 0);
   });
   return gone === undefined ? focus : { ...focus, former: { ...focus.former, [change.id]: gone } };
 }

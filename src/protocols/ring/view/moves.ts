@@ -1,5 +1,5 @@
 /** Counts what a join, a departure or a removal moves. The stage, the grid, the rounds and the conclusion all use this. */
-import { getOwn } from '#base/own.ts';
+import { toObject, valueAt } from '#base/key-table.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { statusOf, withStatus, type Membership } from '#protocols/ring/node/membership.ts';
 import { positionOf, routesOf, type Cluster } from '#protocols/ring/node/routes.ts';
@@ -11,7 +11,7 @@ const FEWEST_TO_COMPARE = 10;
 /** The keys on any disk, including those in hints. */
 export function keysIn(world: RingWorld): readonly string[] {
   const slots = [...disksIn(world)].flatMap(([, { store, hints }]) => [store, ...Object.values(hints)]);
-  return [...new Set(slots.flatMap(Object.keys))];
+  return [...new Set(slots.flatMap((table) => Object.keys(toObject(table))))];
 }
 
 /** `was` and `world` enclose the event that completes the change of `node`, so keys that are written later do not count. */
@@ -23,7 +23,7 @@ export function countMoves(cluster: Cluster, node: NodeId, was: RingWorld, world
   const keys = keysIn(was).map((key) => {
     const position = positionOf(key);
     const [former, replicas] = [before.replicasAt(position), after.replicasAt(position)];
-    const hadCopy = (id: NodeId): boolean => getOwn(contents(was.nodes[id])?.store, key) !== undefined;
+    const hadCopy = (id: NodeId): boolean => valueAt(contents(was.nodes[id])?.store, key) !== undefined;
     return {
       key,
       replicas,

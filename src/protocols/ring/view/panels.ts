@@ -1,5 +1,5 @@
 /** The ring's panels: the ring itself, the copies of each key, pending operations, repairs and read staleness. */
-import { getOwn } from '#base/own.ts';
+import { valueAt } from '#base/key-table.ts';
 import { joinClauses } from '#base/prose.ts';
 import type { NodeId } from '#model/protocol.ts';
 import type { Panel, Statement, TableCell } from '#model/panels.ts';
@@ -13,6 +13,7 @@ import type { RingStrings } from '#protocols/ring/strings/en.ts';
 import type { ViewStrings } from '#protocols/ring/strings/en-view.ts';
 import { copyText } from './notation.ts';
 import { withinVersions } from './pbs.ts';
+import { listPending } from '#protocols/ring/verify/repairs.ts';
 import { agreementOf, ringContents, type RingContents } from './contents.ts';
 import { membershipLines, ringPanelOf } from './ring-panel.ts';
 import { ringRoster } from './roster.ts';
@@ -74,10 +75,10 @@ function copyCell(
   place: number,
   says: ViewStrings['copies'],
 ): TableCell {
-  const { store = {}, hints = {} } = disks.get(node) ?? {};
-  const item = getOwn(store, key)?.item ?? null;
+  const { store, hints = {} } = disks.get(node) ?? {};
+  const item = valueAt(store, key)?.item ?? null;
   const kept = Object.entries(hints).flatMap(([home, slots]) =>
-    getOwn(slots, key) === undefined ? [] : [says.hint(home, copyText(slots[key]!.item, says))],
+    valueAt(slots, key) === undefined ? [] : [says.hint(home, copyText(valueAt(slots, key)!.item, says))],
   );
   const listed = place >= 0;
   const own = item !== null ? [copyText(item, says)] : listed ? [says.nothing] : [];
@@ -108,9 +109,16 @@ function repairLines(
   { repair: says }: ViewStrings,
 ): readonly Statement[] {
   return [
-    ...waiting.map(({ what, node, home, key, since }) =>
-      statement('warn', says[what](node, home, key, now - since), what === 'hint' ? 'Dynamo §4.6' : 'Dynamo §5', node),
-    ),
+    ...waiting
+      .flatMap(listPending)
+      .map(({ what, node, home, key, since }) =>
+        statement(
+          'warn',
+          says[what](node, home, key, now - since),
+          what === 'hint' ? 'Dynamo §4.6' : 'Dynamo §5',
+          node,
+        ),
+      ),
     ...comparisons
       .toSorted((a, b) => b.at - a.at)
       .map(({ pair, at, equal, compared, keys }) => {

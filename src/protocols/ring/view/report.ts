@@ -2,6 +2,7 @@
  * Reports a node's state in the literature's terms, for the command line and exports, and formats versions and rings as
  * text.
  */
+import { EMPTY_TABLE, toObject } from '#base/key-table.ts';
 import { joinPhrases } from '#base/prose.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Plain } from '#model/protocol.ts';
@@ -11,27 +12,27 @@ import { contents, memoryOf } from '#protocols/ring/verify/records.ts';
 import { dvvText } from '#protocols/shared/conflicts/node/dvv.ts';
 import { answerOf, type Item } from '#protocols/shared/conflicts/node/items.ts';
 import { statusOf, versionOf, type Membership } from '#protocols/ring/node/membership.ts';
-import type { Durable, Message, RingClientState, Slots, State } from '#protocols/ring/node/state.ts';
+import type { Durable, Message, RingClientState, Slot, Slots, State } from '#protocols/ring/node/state.ts';
 import { ringCommands } from '#protocols/ring/text/commands.ts';
 import type { ViewStrings } from '#protocols/ring/strings/en-view.ts';
 
-const NOTHING = { store: {}, hints: {}, ring: {} };
+const NOTHING = { store: EMPTY_TABLE, hints: {}, ring: {} };
 
 /** For a server that is down, this reports what is on its disk. */
 export const ringReport: ProtocolPlugin<State, Message, Durable, RingObserved>['report'] = (record, id) => {
   const client = clientReport(record, ringCommands);
   if (client !== null) {
-    const { contexts = {} } = (record.state ?? {}) as Partial<RingClientState>;
-    return { ...client, contexts: Object.keys(contexts) };
+    const { contexts } = (record.state ?? {}) as Partial<RingClientState>;
+    return { ...client, contexts: Object.keys(toObject(contexts)) };
   }
   const state = memoryOf(record);
   const { store, hints, ring } = contents(record) ?? NOTHING;
   return {
     status: record.status,
     role: state === null ? 'down' : statusOf(ring, id),
-    store: mapped(store, valueIn),
-    clocks: mapped(store, ({ item }) => clockText(item)),
-    hints: mapped(hints, (slots: Slots) => mapped(slots, valueIn)),
+    store: mapped(toObject(store), valueIn),
+    clocks: mapped(toObject(store), ({ item }) => clockText(item)),
+    hints: mapped(hints, (slots: Slots) => mapped(toObject(slots), valueIn)),
     ring: mapped(ring, ({ status }) => status),
     ringVersion: versionOf(ring),
     suspects: state?.suspects ?? [],
@@ -39,7 +40,7 @@ export const ringReport: ProtocolPlugin<State, Message, Durable, RingObserved>['
   };
 };
 
-const valueIn = ({ item }: Slots[string]) => answerOf(item);
+const valueIn = ({ item }: Slot) => answerOf(item);
 
 function mapped<T>(table: { readonly [key: string]: T }, make: (value: T) => Plain): { readonly [key: string]: Plain } {
   return Object.fromEntries(Object.entries(table).map(([key, value]) => [key, make(value)]));

@@ -1,4 +1,5 @@
 /** The ring panel: the owner of each arc, the keys and whether their copies agree, and the ranges that are moving. */
+import { keyCount } from '#base/key-table.ts';
 import { joinPhrases } from '#base/prose.ts';
 import type { NodeId } from '#model/protocol.ts';
 import type { RingArc, RingKey, RingOwner, RingPanel, Statement, Tone } from '#model/panels.ts';
@@ -48,7 +49,7 @@ function ownerOf({ world, ring, routes, disks }: RingContents, node: NodeId, str
     tone: state === null ? 'down' : toneOf(state),
     share,
     load: null,
-    text: strings.ring.owner(node, name, share, Object.keys(disks.get(node)?.store ?? {}).length),
+    text: strings.ring.owner(node, name, share, keyCount(disks.get(node)?.store)),
   };
 }
 

@@ -1,4 +1,5 @@
 /** The leaderless store on the stage: each server's colour, status and counter, and the words on messages. */
+import { keyCount, toObject, valueAt } from '#base/key-table.ts';
 import type { Label, ShownValue } from '#model/stage-view.ts';
 import type { Language } from '#model/language.ts';
 import { seatColour } from '#model/server-ring.ts';
@@ -77,10 +78,10 @@ function copyLabel(key: string, item: Item | null, home: string | null, language
 function copiesOn(disk: Disk, written: RingObserved['versions'], language: Language): readonly ShownValue[] {
   if (disk === null) return [];
   const list = (slots: Slots, home: string | null): readonly ShownValue[] =>
-    Object.entries(slots)
-      .filter(([key]) => Object.hasOwn(written, key))
+    Object.entries(toObject(slots))
+      .filter(([key]) => valueAt(written, key) !== undefined)
       .map(([key, { item }]) => ({ ...copyLabel(key, item, home, language), state: 'settled' }));
-  const count = Object.keys(disk.store).length;
+  const count = keyCount(disk.store);
   return [
     ...(count === 0 ? [] : [{ text: ringStageViewStrings[language].keys(count), state: 'none' as const }]),
     ...list(disk.store, null),

@@ -1,5 +1,5 @@
 /** The two lines below the picture: where keys belong, and the fact that matters most at this event. */
-import { getOwn } from '#base/own.ts';
+import { valueAt } from '#base/key-table.ts';
 import { joinSentences } from '#base/prose.ts';
 import type { NodeId } from '#model/protocol.ts';
 import type { KeyColumn, ServerRing } from '#model/server-ring.ts';
@@ -115,9 +115,9 @@ function stalenessText(
 ): string | undefined {
   const { key } = command;
   const { reads, behind } = observed.staleness;
-  const answer = getOwn(observed.answered, key)?.findLast((one) => one.op === op);
+  const answer = valueAt(observed.answered, key)?.findLast((one) => one.op === op);
   // A read that misses an acknowledged write is counted below instead.
-  const newer = (getOwn(observed.shown, key) ?? [])
+  const newer = (valueAt(observed.shown, key) ?? [])
     .flatMap((id) => versionNamed(observed, key, id) ?? [])
     .findLast((one) => answer !== undefined && one.acked === null && !containsVersion(observed, key, answer.ids)(one));
   if (newer?.value != null) return says.alreadyRead(key, newer.value);

@@ -1,4 +1,5 @@
 /** The ring's view: each server's status, pending operations and hints, and the labels on messages. */
+import { toObject } from '#base/key-table.ts';
 import { joinClauses } from '#base/prose.ts';
 import type { NodeId } from '#model/protocol.ts';
 import type { Field } from '#model/panels.ts';
@@ -66,7 +67,7 @@ function clientNode(state: RingClientState | null, strings: RingStrings): NodeVi
   const view = clientView(state, ringCommands, strings.client);
   if (state === null) return view;
   const { none, fields } = strings.view;
-  const contexts = Object.entries(state.contexts ?? {}).map(
+  const contexts = Object.entries(toObject(state.contexts)).map(
     ([key, { context }]) => `${key} ${contextText(context, strings.view)}`,
   );
   const seen = titled(fields, 'memory', {
@@ -79,7 +80,7 @@ function clientNode(state: RingClientState | null, strings: RingStrings): NodeVi
 const SHOWN = 12;
 
 function slotsText(slots: Slots, strings: ViewStrings): string {
-  const items = Object.entries(slots).map(([key, { item }]) => [key, item] as const);
+  const items = Object.entries(toObject(slots)).map(([key, { item }]) => [key, item] as const);
   return itemsText(items.slice(0, SHOWN), strings) + (items.length > SHOWN ? `… (${items.length})` : '');
 }
 
@@ -98,7 +99,7 @@ function memoryFields({ requests, suspects, handed, fetched }: ServerState, stri
   return titled(strings.fields, 'memory', {
     coordinates: coordinates.join(', ') || strings.none,
     suspects: suspects.join(', ') || strings.none,
-    handed: Object.keys(handed).join(', ') || undefined,
+    handed: Object.keys(toObject(handed)).join(', ') || undefined,
     fetched: fetched.length === 0 ? undefined : String(fetched.length),
   });
 }

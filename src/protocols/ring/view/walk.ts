@@ -1,5 +1,5 @@
 /** The clockwise walk of a read or write from its key to the replicas, and what each of them has. */
-import { getOwn } from '#base/own.ts';
+import { valueAt } from '#base/key-table.ts';
 import { joinPhrases } from '#base/prose.ts';
 import type { NodeId, OpId } from '#model/protocol.ts';
 import { reaches } from '#model/reach.ts';
@@ -54,7 +54,7 @@ export function walkOf(
 /** The replicas for which a server keeps a hint of the key. */
 function hintsOn({ disks }: RingContents, node: NodeId, key: string): readonly NodeId[] {
   const hints = disks.get(node)?.hints ?? {};
-  return Object.keys(hints).filter((home) => getOwn(hints[home], key) !== undefined);
+  return Object.keys(hints).filter((home) => valueAt(hints[home], key) !== undefined);
 }
 
 function remarkOn(contents: RingContents, operation: OperationFocus, node: NodeId, home: NodeId, says: Says): string {
@@ -83,7 +83,7 @@ function markStale(
 function nameMissingSiblings(contents: RingContents, key: string, stop: WalkStop, says: Says): WalkStop {
   const { node, copy, value } = stop;
   if (copy?.state !== 'stale') return stop;
-  const { item } = getOwn(contents.disks.get(node)!.store, key)!;
+  const { item } = valueAt(contents.disks.get(node)!.store, key)!;
   const siblings = compareCopies(contents, key).missingSiblings(item);
   if (siblings.length === 0)
     return hasTwin(contents, key, item) ? { ...stop, copy: { ...copy, state: 'conflict' } } : stop;
@@ -122,7 +122,7 @@ function valueOn(
   const disk = contents.disks.get(node);
   // A server responds to a read with any copy that it has, such as one that it has yet to hand over.
   const places = [disk?.hints[home], disk?.store, ...Object.values(disk?.hints ?? {})];
-  const item = places.map((slots) => getOwn(slots, key)?.item).find((found) => found !== undefined);
+  const item = places.map((slots) => valueAt(slots, key)?.item).find((found) => found !== undefined);
   const isComing = deliveriesIn(contents.world).some((one) => one.to === node && one.key === key);
   const former = formerValues(contents, node, key);
   const was = former === null || former.lost.length > 0 ? '' : says.was(former.values);

@@ -1,3 +1,4 @@
+import { toObject } from '#base/key-table.ts';
 import type { RingPanel } from '#model/panels.ts';
 import type { NodeId } from '#model/protocol.ts';
 import type { World } from '#model/world.ts';
@@ -13,8 +14,8 @@ const diskOf = (world: World, node: NodeId) =>
 const PRESENT = ['stored', 'moved', 'surplus', 'conflict', 'paused', 'down', 'stale'];
 
 function hasCopy(world: World, node: NodeId, key: string): boolean {
-  const { store = {}, hints = {} } = diskOf(world, node) ?? {};
-  return [store, ...Object.values(hints)].some((slots) => key in slots);
+  const { store, hints = {} } = diskOf(world, node) ?? {};
+  return [store, ...Object.values(hints)].some((slots) => key in toObject(slots));
 }
 
 /** The one key that the story reads or writes. */
@@ -41,7 +42,9 @@ export const ringOracle: Oracle<RingExpectation> = {
     const { key } = expects;
     if (key !== keyOf(evidence)) return false;
     if (expects.kind === 'hands-off')
-      return eventually(evidence, (world) => expects.hints.every(([, home]) => key in diskOf(world, home)!.store));
+      return eventually(evidence, (world) =>
+        expects.hints.every(([, home]) => key in toObject(diskOf(world, home)!.store)),
+      );
     if (expects.kind === 'times-out') {
       const { end } = evidence.requests.findLast(({ began }) => began <= evidence.world.seq)!;
       return end === null ? null : end.outcome === 'unknown';
@@ -69,16 +72,16 @@ export const ringOracle: Oracle<RingExpectation> = {
     for (const { node, isDown } of seats) {
       const held = columns.flatMap(({ key, cells }) => (node in cells ? [{ key, ...cells[node]! }] : []));
       yield [`${node} is down`, isDown, world.nodes[node]!.status === 'down'];
-      const { store = {}, hints = {} } = diskOf(world, node) ?? {};
+      const { store, hints = {} } = diskOf(world, node) ?? {};
       yield [
         `the keys that ${node} leaves out`,
-        Object.keys(store).filter((key) => !held.some((one) => one.key === key)),
+        Object.keys(toObject(store)).filter((key) => !held.some((one) => one.key === key)),
         [],
       ];
       const wrong = held.filter(
         ({ key, state, home }) =>
-          (key in store ? ['missing', 'hint'] : PRESENT).includes(state) ||
-          (home === undefined ? state === 'hint' : !(key in (hints[home] ?? {}))),
+          (key in toObject(store) ? ['missing', 'hint'] : PRESENT).includes(state) ||
+          (home === undefined ? state === 'hint' : !(key in toObject(hints[home]))),
       );
       yield [`the keys that ${node} marks wrongly`, wrong, []];
     }

@@ -7,6 +7,7 @@ import { expect, test } from 'vitest';
 import { loadVoice } from '#app/narration/rounds/voice.ts';
 import { panelsOf } from '#app/plugins/plugin-view.ts';
 import type { Branch } from '#app/run/branch.ts';
+import { toObject } from '#base/key-table.ts';
 import type { RingPanel } from '#model/panels.ts';
 import { parsePlan } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';
@@ -50,7 +51,7 @@ function copiesAt({ moments }: Branch, time: number): readonly string[] {
   return STORY.servers
     .filter((node) => nodes[node]!.status === 'up')
     .flatMap((node) =>
-      Object.keys((nodes[node]!.durable as ServerDurable | null)?.store ?? {}).map((key) => `${key}@${node}`),
+      Object.keys(toObject((nodes[node]!.durable as ServerDurable | null)?.store)).map((key) => `${key}@${node}`),
     )
     .toSorted();
 }
