@@ -33,6 +33,7 @@ import { PLAN_LIMITS } from '#placement/lab/plan.ts';
 import { MOST_CLIENTS, MOST_PROGRAMS } from '#protocols/attached/node/names.ts';
 import { MAX_BALANCERS } from '#protocols/balancer/node/settings.ts';
 import { FLOOD } from '#protocols/own/verify/properties.ts';
+import { MAX_VALUES_PER_KEY } from '#protocols/shared/conflicts/text/planned-requests.ts';
 import { MAX_COPIES, MAX_NODES, MAX_ROUTERS, MAX_SHARDS } from '#protocols/store/node/settings.ts';
 import { page, table } from './markdown.ts';
 
@@ -56,7 +57,16 @@ const RUNS = [
   ],
   ['effects in one step of a node', number(LIMITS.effects), 'the node crashes with an error'],
   ['events in a run', number(LIMITS.moments), 'the run ends'],
+  ['siblings that a new plan gives one key of the hash ring', number(MAX_VALUES_PER_KEY), 'refused'],
+  ['different elements that a new plan uses in one multi-primary set', number(MAX_VALUES_PER_KEY), 'refused'],
 ];
+
+const GROWTH = [
+  'A write costs about the same however many keys there are, with these exceptions:',
+  '',
+  '- A message about a key carries all its siblings, or all elements of its set, so the cost of a write grows with their number. On the hash ring, every write adds a sibling unless its client has read the key first.',
+  '- The hash ring’s trees have a fixed number of leaves. Anti-entropy hashes and exchanges all keys under a leaf that has changed, which matters from a few thousand keys on.',
+].join('\n');
 
 const CRASHES = 'the server crashes with an error';
 
@@ -150,7 +160,7 @@ const MEASURED = [
 export function limitsPage(): string {
   const heads = ['what', 'limit', 'when exceeded'];
   return page('Limits', 'The web page and the commands tell you when a limit is reached.', [
-    { title: 'Runs', text: table(heads, RUNS) },
+    { title: 'Runs', text: `${table(heads, RUNS)}\n\n${GROWTH}` },
     { title: 'Measured runs', text: table(heads, MEASURED) },
     { title: 'Your own protocols', text: table(heads, OWN) },
     { title: 'Attached programs', text: table(heads, ATTACHED) },

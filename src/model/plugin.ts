@@ -71,6 +71,8 @@ export interface ProtocolPlugin<S = unknown, M = unknown, D = unknown, G = unkno
   readonly keysAtRiskOfRepeat?: (packet: Packet, world: World) => readonly string[];
   /** Finds settings with which the cluster cannot serve. The scenario has all its settings, which may be invalid. */
   readonly unworkableSettings?: (scenario: Scenario) => readonly UnworkableSetting[];
+  /** Why the plan of a new run is too large, or null. The scenario has all its settings. Saved runs are not checked. */
+  readonly planProblem?: (scenario: Scenario) => Sentence | null;
   /** For the settings that have an effect only together with others. A subject with `presets` says that there. */
   readonly settingConditions?: SettingConditions;
   /** For the settings that others limit. Unlike `unworkableSettings`, this never excuses a failure in a random test. */

@@ -1,5 +1,5 @@
-/** Rejects settings with which a server cannot start. Saved runs are not checked, so that they always open. */
-import { envOf } from '#kernel/initial-world.ts';
+/** Rejects settings with which a server cannot start, and plans that are too large. Saved runs are not checked, so that they always open. */
+import { completeSettings, envOf } from '#kernel/initial-world.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { TextError, type Sentence } from '#model/sentence.ts';
 import type { Scenario } from '#model/trace.ts';
@@ -10,14 +10,14 @@ interface Setup {
   readonly scenario: Scenario;
 }
 
-/** Returns null if all servers accept the settings. Any other exception in a node is left for the run to report. */
-export function startProblem({ plugin: { protocol }, scenario }: Setup): Sentence | null {
+/** Returns null if the run can start. Any other exception in a node is left for the run to report. */
+export function startProblem({ plugin: { protocol, planProblem }, scenario }: Setup): Sentence | null {
   try {
     for (const server of scenario.servers) {
       const [env, disk] = [envOf(protocol, scenario, server), scenario.disks[server]];
       protocol.boot(env, disk === undefined ? null : protocol.format(disk, env), 0);
     }
-    return null;
+    return planProblem?.({ ...scenario, config: completeSettings(protocol, scenario.config) }) ?? null;
   } catch (error) {
     return error instanceof TextError ? error.said : null;
   }

@@ -13,6 +13,7 @@ import { TIMERS } from './node/state.ts';
 import { SCENARIOS } from './scenarios/scenarios.ts';
 import { multiPrimaryStrings } from './strings/en.ts';
 import { commands } from './text/commands.ts';
+import { planProblem } from './text/plan-problem.ts';
 import { observer, type Observed } from './verify/observer.ts';
 import { ALL_PROPERTIES, RULES } from './verify/properties.ts';
 import { search } from './verify/search.ts';
@@ -32,6 +33,7 @@ export default definePlugin({
   rules: RULES,
   spec,
   commands,
+  planProblem,
   actions: { offers: keyValueOffers, route: (_command, context) => anyServer(context) },
   guarantee: () => 'convergent',
   randomTests: async () => (await import('./verify/random-tests.ts')).randomTests,

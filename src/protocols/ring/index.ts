@@ -21,6 +21,7 @@ import { RING_RULES } from './verify/rules.ts';
 import { ringSearch } from './verify/search.ts';
 import { TIMERS } from './node/state.ts';
 import { ringFounders } from './scenarios/founders.ts';
+import { planProblem } from './text/plan-problem.ts';
 import { ringView } from './view/view.ts';
 import { ringStrings } from './strings/en.ts';
 import { settingConditions, unworkableSettings, valuesInForce } from './verify/settings.ts';
@@ -40,6 +41,7 @@ export default definePlugin({
       ),
     },
   ],
+  planProblem,
   unworkableSettings,
   valuesInForce,
   settingConditions,

@@ -13,6 +13,8 @@ export const multiPrimaryErrorStrings = defineStrings('multiPrimaryError', {
     remove: 'expected a key and an element, for example remove cart milk',
   },
   notAnAmount: (word: string, max: number) => `'${word}' is not an amount; use a whole number from 1 to ${max}`,
+  tooManyElements: (key: string, most: number) =>
+    `the plan uses more than ${most} different elements in the set '${key}'; spread them over several sets`,
   noStartingDisks: 'multi-primary servers start with empty disks; write the initial values with requests in the plan',
 });
 

@@ -13,5 +13,6 @@ export const table = translate<typeof multiPrimaryErrorStrings>('multiPrimaryErr
     remove: '需要一个键和一个元素，例如 remove cart milk',
   },
   notAnAmount: (word, max) => zh`“${word}”不是有效的数量，请使用 1 到 ${max} 之间的整数`,
+  tooManyElements: (key, most) => zh`计划在集合“${key}”中使用了超过 ${most} 个不同的元素，请把它们分到多个集合中`,
   noStartingDisks: '多主复制的节点启动时磁盘是空的，请在计划中用请求写入初始值',
 });
