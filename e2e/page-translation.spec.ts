@@ -93,6 +93,17 @@ async function walkSteps(lab: Lab): Promise<void> {
   await expect(list.getByRole('listitem')).toHaveCount(1);
 }
 
+/** Writes a remark, reads it, and leaves it. */
+async function walkRemarks(lab: Lab): Promise<void> {
+  const { page } = lab;
+  await lab.press('Shift+E');
+  await page.locator('[data-part=remarks] textarea').fill('Watch the election.');
+  await step(lab, 2);
+  await click(lab, page.locator('[data-part=remarks] button').first());
+  await click(lab, page.locator('[role=dialog] form > :last-child button').nth(1));
+  await click(lab, page.locator('[data-part=remarks][data-author=false] > button'));
+}
+
 /** Starts the tool if it has a button for that, and then tries its switches, tabs and sections. */
 async function walkTool(lab: Lab): Promise<void> {
   const main = lab.page.locator('[data-page]');
@@ -144,6 +155,7 @@ const WALKS = [
     walkSteps,
     'list',
   ),
+  at('remarks', '#/raft/election-and-write', walkRemarks),
   at('mode', '?opening', stepToEnd),
   at('mode', '#lesson=figure-8', stepToEnd),
   at('mode', comparison, (lab) => step(lab, 8), 'comparison'),

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { isScenarioOf } from '#app/narration/rounds/outline.ts';
 import { tellRun } from '#app/narration/rounds/tell-run.ts';
 import type { Voice } from '#app/narration/rounds/voice.ts';
-import { scenarioIdOf } from '#app/site/address/scenario-id.ts';
+import { scenarioIdOf } from '#app/play/scenarios/scenario-id.ts';
 import { presetNamed } from '#model/scenario-preset.ts';
 import { run } from '#library/index.ts';
 import { readingOf } from '#app/narration/rounds/stops.ts';

@@ -5,7 +5,7 @@
 import { flushSync } from 'react-dom';
 import { createRoot } from 'react-dom/client';
 import type { Lab } from '#app/lab.ts';
-import { handoutOf } from '#app/play/remarks/remarks.ts';
+import { handoutOf } from '#app/play/handout.ts';
 import { keepPreferences } from '#app/screen/preferences.ts';
 import { waitUntil } from '#app/screen/wait-until.ts';
 import { openFirstRun } from '#app/site/address/first-run.ts';

@@ -3,10 +3,10 @@
  * @module-tag slow
  */
 import { describe, expect, test } from 'vitest';
+import { handoutOf } from '#app/play/handout.ts';
 import { findPlace } from '#app/play/remarks/places.ts';
 import { goOn, onwardOf } from '#app/play/remarks/reader.ts';
 import { remarkOnScreen } from '#app/play/remarks/on-screen.ts';
-import { handoutOf } from '#app/play/remarks/remarks.ts';
 import { copyOf } from '#app/play/remarks/runs.ts';
 import { provideTranslations } from '#app/screen/languages.ts';
 import { addressOfAnswer, OVERVIEW_PROTOCOLS } from '#app/site/subjects/overview.ts';

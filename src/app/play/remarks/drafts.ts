@@ -4,10 +4,10 @@
  */
 import * as v from 'valibot';
 import type { Lab } from '#app/lab.ts';
+import { handoutOf, type Handout } from '#app/play/handout.ts';
 import { json, Stored } from '#app/screen/stored.ts';
 import { writeHandoutFile } from '#app/share/handout-file.ts';
 import { cachedPerObject } from '#base/maps.ts';
-import { handoutOf, type Handout } from './remarks.ts';
 import { updateHandout } from './runs.ts';
 
 const DraftForm = v.object({

@@ -1,10 +1,5 @@
 /** Keeps a handout in step with the screen. An author's change replaces its run, and anyone else's is a detour. */
 import type { Lab } from '#app/lab.ts';
-import { controllerOf } from '#app/play/stepping/controller.ts';
-import { cachedPerObject } from '#base/maps.ts';
-import { canRemark, placeOnScreen } from './on-screen.ts';
-import { followPin, pinAt, type Pin } from './pins.ts';
-import { findPlace, whereOf } from './places.ts';
 import {
   handoutOf,
   isWriting,
@@ -14,7 +9,12 @@ import {
   runOnScreen,
   type HandoutRun,
   type Remark,
-} from './remarks.ts';
+} from '#app/play/handout.ts';
+import { controllerOf } from '#app/play/stepping/controller.ts';
+import { cachedPerObject } from '#base/maps.ts';
+import { canRemark, placeOnScreen } from './on-screen.ts';
+import { followPin, pinAt, type Pin } from './pins.ts';
+import { findPlace, whereOf } from './places.ts';
 import { captureRun, copyOf, findRun, replaceRemarks, shareCopy, updateHandout, updateRun } from './runs.ts';
 
 class Follower {

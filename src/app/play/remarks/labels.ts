@@ -1,8 +1,8 @@
 /** Names the moments of a run's remarks for the list. */
 import { readingOf } from '#app/narration/rounds/stops.ts';
+import type { HandoutRun, Place } from '#app/play/handout.ts';
 import { roundAt } from '#app/play/stepping/round-at.ts';
 import type { Language } from '#model/language.ts';
-import type { HandoutRun, Place } from './remarks.ts';
 import { copyOf } from './runs.ts';
 import { remarkStrings } from './strings/en.ts';
 

@@ -2,8 +2,8 @@
 import type { Lab } from '#app/lab.ts';
 import { endOfStart } from '#app/narration/rounds/stops.ts';
 import { hasSteps } from '#app/play/compare/step-access.ts';
+import { remarkAt, type Place } from '#app/play/handout.ts';
 import { controllerOf } from '#app/play/stepping/controller.ts';
-import { remarkAt, type Place } from './remarks.ts';
 
 /** Lessons, exercises, comparisons, witnesses and attached programs take no remarks. */
 export function canRemark(lab: Lab): boolean {

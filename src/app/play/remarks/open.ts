@@ -1,21 +1,19 @@
 /** Shows a handout from a link, a file, a draft or the browser's history. */
 import type { Lab } from '#app/lab.ts';
+import { handoutOf, lastPlaces, runIds, runOnScreen, type HandoutRun, type RemarksEntry } from '#app/play/handout.ts';
 import { controllerOf } from '#app/play/stepping/controller.ts';
 import { readHandoutFile } from '#app/share/handout-file.ts';
 import type { SavedHandout, SavedRun } from '#app/share/handout.ts';
 import { findDifference } from '#app/share/scenario-difference.ts';
-import type { RemarksEntry } from '#app/site/address/remarks-entry.ts';
 import type { PluginSource } from '#model/plugin.ts';
 import { sentenceIn } from '#model/sentence.ts';
 import { print } from '#model/text.ts';
 import type { Trace } from '#model/trace.ts';
 import { replaceRun } from './author.ts';
 import { drafts, keepDrafts } from './drafts.ts';
-import { followerOf } from './follow.ts';
 import { placeOnScreen } from './on-screen.ts';
 import { findPlace, rankOf, whereOf } from './places.ts';
-import { goToRun, lookAhead } from './reader.ts';
-import { handoutOf, lastPlaces, runIds, runOnScreen, type HandoutRun } from './remarks.ts';
+import { attachReader, goToRun, lookAhead } from './reader.ts';
 import { copyOf, markShown, newRunId, placeRemarks, setHandout, updateHandout } from './runs.ts';
 import { remarkStrings } from './strings/en.ts';
 
@@ -38,7 +36,7 @@ export async function showHandout(lab: Lab, saved: SavedHandout, options: Option
   });
   // A reader has reloaded the page during a detour.
   if (shown === null && keepsPlace && draft === null) runIds.set(original, runs[0]!.id);
-  followerOf(lab);
+  attachReader(lab);
   lastPlaces.delete(lab);
   setHandout(lab, { title: saved.title, runs, index: shown ?? 0, isAuthor: draft !== null, draft });
   if (!keepsPlace) {

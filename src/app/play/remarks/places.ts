@@ -4,13 +4,13 @@
  */
 import { MOST_EVENTS_AHEAD, type Reading } from '#app/narration/rounds/reading.ts';
 import { conclusionsOf, endOfStart, readingOf } from '#app/narration/rounds/stops.ts';
+import type { Place, Remark } from '#app/play/handout.ts';
 import { cutAfter, type Branch } from '#app/run/branch.ts';
 import { playOn } from '#app/run/simulate.ts';
 import { parseWhere } from '#app/share/remark-lines.ts';
 import { cachedPerObject } from '#base/maps.ts';
 import { FIXED_LANGUAGE } from '#model/language.ts';
 import type { Round } from '#model/story.ts';
-import type { Place, Remark } from './remarks.ts';
 
 /** A run that has more rounds than this after an event counts as endless, as it is under traffic. */
 const MAX_ROUNDS = 300;

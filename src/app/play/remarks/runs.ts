@@ -1,5 +1,6 @@
 /** Changes a handout, and replays its runs off screen, so that looking for a moment gives nothing away. */
 import type { Lab } from '#app/lab.ts';
+import { handoutOf, runIds, versionOf, type Handout, type HandoutRun, type Remark } from '#app/play/handout.ts';
 import { controllerOf } from '#app/play/stepping/controller.ts';
 import { cutAfter, type Branch } from '#app/run/branch.ts';
 import { replayInSlices } from '#app/run/replay-in-slices.ts';
@@ -9,7 +10,6 @@ import type { Shared } from '#app/share/shared.ts';
 import { signature } from '#app/share/signature.ts';
 import type { Trace } from '#model/trace.ts';
 import { findPlace, inReadingOrder } from './places.ts';
-import { handoutOf, runIds, versionOf, type Handout, type HandoutRun, type Remark } from './remarks.ts';
 
 let lastRunId = 0;
 

@@ -1,9 +1,9 @@
 /** Finds the step under which the list of steps shows each remark. */
 import type { Lab } from '#app/lab.ts';
+import { isAt, isWriting, runOnScreen, type Place, type Remark } from '#app/play/handout.ts';
 import type { ListedStep } from '#app/play/repeat/step-list.ts';
 import { placeOnScreen } from './on-screen.ts';
 import { rankOf } from './places.ts';
-import { isAt, isWriting, runOnScreen, type Place, type Remark } from './remarks.ts';
 
 /** The remarks that have a place. A reader gets only those that they have reached. */
 export function visibleRemarks(lab: Lab): readonly Remark[] {

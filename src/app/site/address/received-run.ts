@@ -1,6 +1,7 @@
 /** A run that was opened from a link, a file or a saved page. Its actions are the sender's until the reader changes it. */
 import type { Lab } from '#app/lab.ts';
 import { endOfStart } from '#app/narration/rounds/stops.ts';
+import { handoutOf, runOnScreen } from '#app/play/handout.ts';
 import { controllerOf, type Controller } from '#app/play/stepping/controller.ts';
 import type { Scripted } from '#model/trace.ts';
 import type { Moment } from '#model/world.ts';
@@ -15,6 +16,7 @@ export function markReceived(lab: Lab): void {
 }
 
 export function isAsReceived(lab: Lab): boolean {
+  if (runOnScreen(lab) !== null) return handoutOf(lab).getState()!.draft === null;
   const { moments, script } = lab.store.getState().branch;
   const run = received.get(moments[0]!);
   return run !== undefined && run.lastAction === script.at(-1);

@@ -1,17 +1,7 @@
-/** What an entry of the browser's history knows about a handout, beyond what its address says. */
+/** Keeps the author's draft and the reader's place in the browser's history, so that a reload finds them. */
 import type { Lab } from '#app/lab.ts';
-import { handoutForAddress, lastPlaces, runOnScreen, type Place } from '#app/play/remarks/remarks.ts';
+import { handoutForAddress, lastPlaces, runOnScreen, type RemarksEntry } from '#app/play/handout.ts';
 import type { PluginSource } from '#model/plugin.ts';
-
-export interface RemarksEntry {
-  readonly draft: string | null;
-  readonly index: number;
-  readonly place: Place | undefined;
-  /** False during a detour. */
-  readonly isOnScreen: boolean;
-  /** Set if the address is an earlier version of the run at `index`, to which Undo returns. */
-  readonly isUndo?: boolean;
-}
 
 export function remarksEntryOf(lab: Lab): RemarksEntry | null {
   const handout = handoutForAddress(lab);

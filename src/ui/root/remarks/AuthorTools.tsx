@@ -1,8 +1,8 @@
 /** The parts of the band that only its author sees, apart from the field. */
 import { Plus } from 'lucide-react';
+import { runOnScreen, type Handout } from '#app/play/handout.ts';
 import { addRun, canAddRun, replaceRun } from '#app/play/remarks/author.ts';
 import { drafts, isEmpty } from '#app/play/remarks/drafts.ts';
-import { runOnScreen, type Handout } from '#app/play/remarks/remarks.ts';
 import { remarkStrings } from '#app/play/remarks/strings/en.ts';
 import { REMARK_LIMITS } from '#app/share/remark-lines.ts';
 import { useControl } from '#ui/run/use-controller.ts';

@@ -1,9 +1,9 @@
 /** The other handouts that were written in this browser. */
 import { Trash2 } from 'lucide-react';
 import { useState } from 'react';
+import type { Handout } from '#app/play/handout.ts';
 import { drafts, isEmpty, type Draft } from '#app/play/remarks/drafts.ts';
 import { openDraft } from '#app/play/remarks/open.ts';
-import type { Handout } from '#app/play/remarks/remarks.ts';
 import { remarkStrings } from '#app/play/remarks/strings/en.ts';
 import dialogs from '#ui/shared/dialog/dialogs.module.css';
 import { plugins } from '#ui/shared/loading/plugins.ts';

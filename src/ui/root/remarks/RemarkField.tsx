@@ -1,9 +1,9 @@
 /** The author's field. Every keystroke is kept, so there is nothing to save and nothing to cancel. */
 import { useEffect, useRef, type KeyboardEvent } from 'react';
 import { useStore } from 'zustand';
+import { isAt, type HandoutRun } from '#app/play/handout.ts';
 import { canWriteHere, confirmRemark, writeHere } from '#app/play/remarks/author.ts';
 import { placeOnScreen, remarkOnScreen } from '#app/play/remarks/on-screen.ts';
-import { isAt, type HandoutRun } from '#app/play/remarks/remarks.ts';
 import { remarkStrings } from '#app/play/remarks/strings/en.ts';
 import { REMARK_LIMITS } from '#app/share/remark-lines.ts';
 import { displayWidth } from '#base/display-width.ts';

@@ -1,19 +1,10 @@
 /** One run of the list, with its remarks. */
 import { ArrowUp, Copy, Trash2 } from 'lucide-react';
 import { useEffect, useState } from 'react';
-import {
-  canAddRun,
-  confirmRemark,
-  duplicateRun,
-  moveRemarkHere,
-  moveRunUp,
-  removeRemark,
-  removeRun,
-} from '#app/play/remarks/author.ts';
+import { runOnScreen, type Handout, type HandoutRun, type Place } from '#app/play/handout.ts';
+import { canAddRun, duplicateRun, moveRunUp, removeRun } from '#app/play/remarks/author.ts';
 import { loadLabels } from '#app/play/remarks/labels.ts';
-import { remarkOnScreen } from '#app/play/remarks/on-screen.ts';
 import { goToRun } from '#app/play/remarks/reader.ts';
-import { runOnScreen, type Handout, type HandoutRun, type Place, type Remark } from '#app/play/remarks/remarks.ts';
 import { placeRemarks } from '#app/play/remarks/runs.ts';
 import { remarkStrings } from '#app/play/remarks/strings/en.ts';
 import { useControl } from '#ui/run/use-controller.ts';
@@ -22,18 +13,19 @@ import { IconButton } from '#ui/shared/theme/IconButton.tsx';
 import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import { addRemark } from './add-remark.ts';
 import styles from './list.module.css';
+import { RemarkRow, type Edit } from './RemarkRow.tsx';
 import { useRunName } from './use-run-name.ts';
 
 interface Props {
   readonly handout: Handout;
   readonly index: number;
-  /** Applies one of the author's changes. A reader has none. */
-  readonly edit?: (change: () => void, isRemoval?: boolean) => void;
+  /** A reader has none. */
+  readonly edit?: Edit;
 }
 
 export function RunItem({ handout, index, edit }: Props) {
   const lab = useLab();
-  const { list, moments, byAuthor } = useStrings(remarkStrings);
+  const { list } = useStrings(remarkStrings);
   const run = handout.runs[index]!;
   const name = useRunName(handout, index);
   const isOnScreen = useControl(() => runOnScreen(lab) === run);
@@ -77,64 +69,10 @@ export function RunItem({ handout, index, edit }: Props) {
           </button>
         </p>
       )}
-      {run.remarks.map((remark, key) => {
-        const { place, text } = remark;
-        const isWhole = place === null || remark.needsCheck === true;
-        const words = (
-          <>
-            <small>{!edit ? byAuthor : place === null ? moments.none : place && labelOf?.(place)}</small>{' '}
-            <q dir="auto" data-whole={isWhole}>
-              {text}
-            </q>
-          </>
-        );
-        if (!edit && place !== null) return null;
-        return (
-          <div key={key} className={styles.row}>
-            {place ? (
-              <button type="button" className={styles.remark} onClick={() => void write(place)}>
-                {words}
-              </button>
-            ) : (
-              <p className={styles.remark}>{words}</p>
-            )}
-            {edit && (
-              <IconButton label={list.remove(text)} onClick={() => edit(() => removeRemark(lab, run, remark), true)}>
-                <Trash2 size={14} aria-hidden />
-              </IconButton>
-            )}
-            {edit && isWhole && <Repair run={run} remark={remark} edit={edit} />}
-          </div>
-        );
-      })}
+      {run.remarks.map((remark, key) => (
+        <RemarkRow key={key} run={run} remark={remark} labelOf={labelOf} edit={edit} write={write} />
+      ))}
     </li>
-  );
-}
-
-interface RepairProps {
-  readonly run: HandoutRun;
-  readonly remark: Remark;
-  readonly edit: NonNullable<Props['edit']>;
-}
-
-function Repair({ run, remark, edit }: RepairProps) {
-  const lab = useLab();
-  const { check } = useStrings(remarkStrings);
-  const isFree = useControl(() => runOnScreen(lab) === run && remarkOnScreen(lab) === '');
-  return (
-    <p className={styles.check}>
-      <span>{remark.place === null ? check.unplaced : check.moved}</span>
-      {remark.place !== null && (
-        <button type="button" className={controls.link} onClick={() => edit(() => confirmRemark(lab, run, remark))}>
-          {check.confirm}
-        </button>
-      )}
-      {isFree && (
-        <button type="button" className={controls.link} onClick={() => edit(() => moveRemarkHere(lab, remark))}>
-          {check.moveHere}
-        </button>
-      )}
-    </p>
   );
 }
 

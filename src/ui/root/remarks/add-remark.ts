@@ -1,9 +1,9 @@
 /** The command that starts a remark at the moment on screen. */
 import { createStore } from 'zustand/vanilla';
 import type { Lab } from '#app/lab.ts';
+import { relatedRun, runOnScreen } from '#app/play/handout.ts';
 import { addRun, startWriting } from '#app/play/remarks/author.ts';
 import { canRemark } from '#app/play/remarks/on-screen.ts';
-import { relatedRun, runOnScreen } from '#app/play/remarks/remarks.ts';
 import { remarkStrings } from '#app/play/remarks/strings/en.ts';
 
 /** True until the field, which may still be loading, has taken the focus. */

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
+import type { Handout } from '#app/play/handout.ts';
 import { drafts, listDrafts } from '#app/play/remarks/drafts.ts';
-import type { Handout } from '#app/play/remarks/remarks.ts';
 
 /** The browser's drafts, apart from that of the handout itself. */
 export function useEarlierDrafts({ draft }: Handout): ReturnType<typeof listDrafts> {

@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react';
-import type { Handout } from '#app/play/remarks/remarks.ts';
+import type { Handout } from '#app/play/handout.ts';
 import type { Link } from '#app/share/codec.ts';
 import { linkToHandout } from '#app/share/handout-link.ts';
 

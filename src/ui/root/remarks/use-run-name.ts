@@ -1,4 +1,4 @@
-import type { Handout } from '#app/play/remarks/remarks.ts';
+import type { Handout } from '#app/play/handout.ts';
 import { remarkStrings } from '#app/play/remarks/strings/en.ts';
 import { useLabState } from '#ui/shared/use-lab.ts';
 

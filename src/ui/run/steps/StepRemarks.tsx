@@ -1,7 +1,7 @@
 /** The remarks that follow a step, each with a button that goes to it. */
+import { handoutOf } from '#app/play/handout.ts';
 import type { Row } from '#app/play/steps/rows.ts';
 import { goToRun } from '#app/play/remarks/reader.ts';
-import { handoutOf } from '#app/play/remarks/remarks.ts';
 import { remarkStrings } from '#app/play/remarks/strings/en.ts';
 import { stepBefore, visibleRemarks } from '#app/play/remarks/under-steps.ts';
 import { useControl } from '#ui/run/use-controller.ts';

@@ -1,6 +1,6 @@
 /** What the note after Copy link says about remarks. */
 import { Info } from 'lucide-react';
-import { handoutForAddress, runOnScreen } from '#app/play/remarks/remarks.ts';
+import { handoutForAddress, runOnScreen } from '#app/play/handout.ts';
 import { remarkStrings } from '#app/play/remarks/strings/en.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { useLab, useStrings } from '#ui/shared/use-lab.ts';

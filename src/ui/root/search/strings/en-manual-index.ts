@@ -34,6 +34,7 @@ export const manualIndex: { readonly [id: string]: string } = {
   'docs:page-reference#cells-and-phases': 'meaning of the colours, colors, symbols, legend',
   'docs:page-reference#small-windows-and-accessibility': 'phone, mobile, tablet, small screen, zoom',
   'docs:page-reference#accessibility': 'screen reader, blind, colour blind, without a mouse, reduced motion',
+  'docs:remarks': 'annotate, caption, comment, note, bookmark, walk-through, post-mortem',
   'docs:presenting#pictures': 'animation, video, record, figure for a paper or report',
   'docs:presenting#presentation-mode': 'larger text, font size, full screen, talk, clicker',
   'docs:presenting#worksheets': 'print, PDF, on paper',

@@ -28,6 +28,7 @@ export const manualIndex = {
   'docs:page-reference#cells-and-phases': '颜色的含义, 图例',
   'docs:page-reference#small-windows-and-accessibility': '手机, 平板, 小屏幕',
   'docs:page-reference#accessibility': '屏幕阅读器, 无障碍, 色盲',
+  'docs:remarks': '批注, 注释, 备注, 讲义, 讲解, 复盘',
   'docs:presenting#pictures': '动图, 录屏, 论文插图',
   'docs:presenting#presentation-mode': '放大字号, 全屏, 翻页笔',
   'docs:presenting#worksheets': '打印, PDF',

@@ -1,6 +1,7 @@
 /**
  * A handout is an author's title and remarks for one or more runs. It is kept outside `RunState`, so that nothing that
- * replaces a run, such as Undo or another scenario, can delete its text. Only this file is in the first download.
+ * replaces a run, such as Undo or another scenario, can delete its text. This file is in the first download, and
+ * the folder `remarks` is loaded when it is needed.
  */
 import { createStore } from 'zustand/vanilla';
 import type { Lab } from '#app/lab.ts';
@@ -52,6 +53,17 @@ export const runIds = new WeakMap<Original, number>();
 
 /** Where the user last was in the run at the handout's `index`. A detour ends there. */
 export const lastPlaces = new WeakMap<Lab, Place | undefined>();
+
+/** What an entry of the browser's history knows about a handout, beyond what its address says. */
+export interface RemarksEntry {
+  readonly draft: string | null;
+  readonly index: number;
+  readonly place: Place | undefined;
+  /** False during a detour. */
+  readonly isOnScreen: boolean;
+  /** Set if the address is an earlier version of the run at `index`, to which Undo returns. */
+  readonly isUndo?: boolean;
+}
 
 /** Objects that are all the same if two branches differ only in how far they have been simulated. */
 type Version = readonly unknown[];

@@ -1,0 +1,165 @@
+/** @module-tag slow */
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import type { Lab } from '#app/lab.ts';
+import { readingTime } from '#app/learn/guide/pace.ts';
+import { handoutOf, runOnScreen } from '#app/play/handout.ts';
+import { stepsOf } from '#app/play/repeat/step-list.ts';
+import { controllerOf } from '#app/play/stepping/controller.ts';
+import { playFrames, stubFrames } from '#testing/frames.ts';
+import { TWO_RUNS } from '#testing/handouts.ts';
+import { openForm, remarksOf, settledHandout, stepTo } from '#testing/remarks.ts';
+import { readView } from '#testing/walk/view.ts';
+import { placeOnScreen, remarkOnScreen } from './on-screen.ts';
+import { backToRemarks, goBack, goOn, goToRun, onwardOf } from './reader.ts';
+import { stepBefore, visibleRemarks } from './under-steps.ts';
+
+beforeEach(stubFrames);
+afterEach(() => void vi.unstubAllGlobals());
+
+/** The run, the kind of round or place, and the remark. */
+async function screenOf(lab: Lab): Promise<string> {
+  const { kind, round } = await readView(lab);
+  const place = kind === 'conclusion' ? kind : (round?.kind ?? 'start');
+  return `${lab.store.getState().plugin.protocol.name} ${place} ${remarkOnScreen(lab)}`.trim();
+}
+
+async function readAll(lab: Lab): Promise<readonly string[]> {
+  const screens = [await screenOf(lab)];
+  while (onwardOf(lab) !== 'nothing' && screens.length < 20) {
+    await goOn(lab);
+    screens.push(await screenOf(lab));
+  }
+  return screens;
+}
+
+const TWO_RUNS_SCREENS = [
+  'raft start Watch the leader.',
+  'raft fault It dies.',
+  'raft conclusion Another server took over.',
+  'two-phase start Now a commit.',
+  'two-phase conclusion',
+];
+
+/** Without the majority rule, both sides elect a leader. */
+const UNSAFE = {
+  protocol: 'raft',
+  servers: 4,
+  clients: 2,
+  off: ['majority-quorum'],
+  plan: ['0ms partition n1,n2,c1 | n3,n4,c2'],
+};
+
+test('Next remark visits every remark and each last conclusion, and PageUp goes back through the remarks', async () => {
+  const lab = await openForm(TWO_RUNS);
+  expect(await readAll(lab)).toEqual(TWO_RUNS_SCREENS);
+  for (const screen of TWO_RUNS_SCREENS.toReversed().slice(1)) {
+    await goBack(lab);
+    expect(await screenOf(lab)).toBe(screen);
+  }
+});
+
+test('opening a handout shows no later event, and does not simulate the run on screen', async () => {
+  const lab = await openForm(TWO_RUNS);
+  expect(lab.store.getState().length).toBeLessThan(10);
+  const cursors: number[] = [];
+  lab.store.subscribe(({ cursor }) => cursors.push(cursor));
+  await goToRun(lab, 1);
+  expect(Math.max(...cursors)).toBeLessThan(10);
+  expect(controllerOf(lab).hidesFuture).toBe(true);
+});
+
+test('presses that come while a run opens are not dropped', async () => {
+  const lab = await openForm(TWO_RUNS);
+  await Promise.all(Array.from({ length: 4 }, () => goOn(lab)));
+  expect(await screenOf(lab)).toBe('two-phase conclusion');
+});
+
+test('a press during the movement finishes it instead of skipping its remark', async () => {
+  const lab = await openForm(TWO_RUNS);
+  lab.setPreferences({ motion: 'full' });
+  await goOn(lab);
+  expect(lab.store.getState().status).toBe('playing');
+  await goOn(lab);
+  expect(await screenOf(lab)).toBe('raft fault It dies.');
+});
+
+test.each([
+  ['before a later remark', ['start: Safe.', 'end: All is well.'], 'raft conclusion All is well.'],
+  ['after the last remark', ['start: Safe.'], 'raft conclusion'],
+])('Next remark stops at a violation %s', async (_, remarks, last) => {
+  const screens = await readAll(await openForm({ ...UNSAFE, remarks }));
+  expect(screens.slice(0, 2)).toEqual(['raft start Safe.', 'raft violation']);
+  expect(screens.at(-1)).toBe(last);
+});
+
+test('a run that never concludes still shows its violation, and then leads to the next run', async () => {
+  const plan = [...UNSAFE.plan, '0ms request c1 traffic 120ms'];
+  const screens = await readAll(await openForm({ ...UNSAFE, plan, remarks: ['start: Safe.'], next: TWO_RUNS.next }));
+  expect(screens[1]).toBe('raft violation');
+  expect(screens).not.toContain('raft conclusion');
+  expect(screens.at(-1)).toBe('two-phase conclusion');
+});
+
+test('a remark cannot make the lab conclude early', async () => {
+  const lab = await openForm({ ...UNSAFE, remarks: ['conclusion 8: It ends well.'] });
+  const screens = await readAll(lab);
+  expect(screens[1]).toBe('raft violation');
+  expect(screens.at(-1)).toBe('raft conclusion It ends well.');
+});
+
+test('a remark whose moment the run lacks is unplaced, and comes last', async () => {
+  const remarks = ['event 999999999: Far.', '500s: Late.', 'No moment.', 'start: Here.'];
+  const lab = await openForm({ ...TWO_RUNS, remarks });
+  expect((await remarksOf(lab)).map(({ text, place }) => [text, place?.kind ?? place])).toEqual([
+    ['Here.', 'start'],
+    ['Far.', null],
+    ['Late.', null],
+    ['No moment.', null],
+  ]);
+});
+
+test('Next round stops at a remark inside a round, shows both of two, and ends with Next run', async () => {
+  const lab = await openForm({ ...TWO_RUNS, remarks: ['event 7: One.', 'event 7: Two.'] });
+  const controller = controllerOf(lab);
+  while (lab.store.getState().cursor < 7) await controller.next();
+  expect([lab.store.getState().cursor, remarkOnScreen(lab)]).toEqual([7, 'One.\nTwo.']);
+  await stepTo(lab, 'Conclusion');
+  await controller.next();
+  expect(await screenOf(lab)).toBe('two-phase start Now a commit.');
+});
+
+test('Play rests on a remark for as long as it takes to read', async () => {
+  const text = 'The leader is gone, and the others will notice that only when a timer runs out. '.repeat(3);
+  const lab = await openForm({ ...TWO_RUNS, remarks: [`600ms: ${text}`] });
+  controllerOf(lab).togglePlay();
+  await playFrames(lab, 200_000, () => remarkOnScreen(lab) !== '');
+  expect(remarkOnScreen(lab)).toBe(text);
+  expect(await playFrames(lab, 200_000, () => remarkOnScreen(lab) === '')).toBeGreaterThan(readingTime(text));
+});
+
+test.each([
+  ['a partition', (lab: Lab) => lab.choose({ type: 'partition', groups: [['n1'], ['n2', 'n3']] })],
+  ['stopping the script', (lab: Lab) => lab.dropPlan()],
+])('%s is a detour that leaves the run as it was', async (_, act) => {
+  const lab = await openForm({ ...TWO_RUNS, remarks: ['event 20: Here.', 'end: There.'] });
+  await goOn(lab);
+  const before = structuredClone(handoutOf(lab).getState()!.runs[0]!.shared.trace);
+  await act(lab);
+  expect([runOnScreen(lab), remarkOnScreen(lab), onwardOf(lab)]).toEqual([null, '', 'back']);
+  await stepTo(lab, 'Conclusion');
+  await backToRemarks(lab);
+  expect([placeOnScreen(lab).to, remarkOnScreen(lab)]).toEqual([20, 'Here.']);
+  expect((await settledHandout(lab)).runs[0]!.shared.trace).toEqual(before);
+});
+
+test('the list of steps has the remarks that the reader has reached, each under its step', async () => {
+  const lab = await openForm(TWO_RUNS);
+  const listed = () =>
+    visibleRemarks(lab).map(({ place, text }) => [stepBefore(stepsOf(lab.store.getState().branch), place!), text]);
+  expect(listed()).toEqual([[-1, 'Watch the leader.']]);
+  await goOn(lab);
+  expect(listed()).toEqual([
+    [-1, 'Watch the leader.'],
+    [0, 'It dies.'],
+  ]);
+});
