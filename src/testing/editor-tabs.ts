@@ -10,6 +10,7 @@ import { handleRequest } from '#hosts/own/verify-loop.ts';
 import type { ToVerifier } from '#hosts/own/wire.ts';
 import type { PluginSource } from '#model/plugin.ts';
 import skeleton from '#protocols/skeleton/index.ts';
+import { stubStorage } from './browser-storage.ts';
 import { idleLab } from './idle-lab.ts';
 
 /** The requests that workers have received. */
@@ -30,23 +31,9 @@ class LocalWorker {
 export function stubBrowser() {
   // The store exists once per page, and test files share their modules.
   placementLesson.setState(null, true);
-  const items = new Map<string, string>();
-  const events = new EventTarget();
-  const storage = {
-    get length(): number {
-      return items.size;
-    },
-    key: (index: number): string | null => [...items.keys()][index] ?? null,
-    getItem: (key: string): string | null => items.get(key) ?? null,
-    setItem: (key: string, value: string): void => void items.set(key, value),
-    removeItem: (key: string): void => void items.delete(key),
-  };
   workerRequests.length = 0;
-  vi.stubGlobal('localStorage', storage);
-  vi.stubGlobal('addEventListener', events.addEventListener.bind(events));
-  vi.stubGlobal('removeEventListener', events.removeEventListener.bind(events));
   vi.stubGlobal('Worker', LocalWorker);
-  return { items, storage, events };
+  return stubStorage();
 }
 
 /** Lets the tabs finish their timers first. */

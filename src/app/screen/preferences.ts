@@ -1,10 +1,9 @@
 /** Stores preferences in the browser if allowed. Invalid stored values are ignored. */
-import type { StoreApi } from 'zustand/vanilla';
 import { FIXED_LANGUAGE, type Language } from '#model/language.ts';
-import { DEFAULT_PREFERENCES, type LabState, type Preferences } from '#app/state.ts';
+import { DEFAULT_PREFERENCES, type Preferences } from '#app/state.ts';
 import { availableLanguages } from './languages.ts';
-
-const KEY = 'consensus-lab.preferences';
+import type { Screen } from './screen.ts';
+import { json, Stored } from './stored.ts';
 
 /** The allowed values, except for the language. The validation library is too large for the first load. */
 const ALLOWED: { readonly [K in Exclude<keyof Preferences, 'language'>]: readonly Preferences[K][] } = {
@@ -18,16 +17,18 @@ const ALLOWED: { readonly [K in Exclude<keyof Preferences, 'language'>]: readonl
   view: ['guided', 'lab', 'rounds'],
 };
 
+function checkPreferences(value: unknown): Preferences {
+  const stored = value as { readonly [key: string]: unknown };
+  const known = Object.entries({ ...ALLOWED, language: availableLanguages() }).filter(([key, values]) =>
+    (values as readonly unknown[]).includes(stored[key]),
+  );
+  return { ...DEFAULT_PREFERENCES, ...Object.fromEntries(known.map(([key]) => [key, stored[key]])) };
+}
+
+const openStored = (): Stored<Preferences> => new Stored('preferences', json(checkPreferences));
+
 export function storedPreferences(): Preferences {
-  try {
-    const stored = JSON.parse(localStorage.getItem(KEY) ?? '{}') as { readonly [key: string]: unknown };
-    const known = Object.entries({ ...ALLOWED, language: availableLanguages() }).filter(([key, values]) =>
-      (values as readonly unknown[]).includes(stored[key]),
-    );
-    return { ...DEFAULT_PREFERENCES, ...Object.fromEntries(known.map(([key]) => [key, stored[key]])) };
-  } catch {
-    return DEFAULT_PREFERENCES;
-  }
+  return openStored().get() ?? DEFAULT_PREFERENCES;
 }
 
 /** The reader's chosen language, or else the first of the browser's languages that is available. */
@@ -56,14 +57,24 @@ function languageAndScript(tag: string): string | null {
   }
 }
 
-/** Saves preferences whenever they change. If storage is blocked, they are kept in memory. */
-export function keepPreferences(store: Pick<StoreApi<LabState>, 'subscribe'>): () => void {
-  return store.subscribe(({ preferences }, before) => {
-    if (preferences === before.preferences) return;
-    try {
-      localStorage.setItem(KEY, JSON.stringify(preferences));
-    } catch {
-      /* Storage is unavailable, for example in a private window. */
-    }
+/** Saves preferences whenever they change, and adopts those that another tab saves. Returns a function that stops this. */
+export function keepPreferences(screen: Screen): () => void {
+  const stored = openStored();
+  let isAdopting = false;
+  const stopSaving = screen.store.subscribe(({ preferences }, before) => {
+    if (preferences !== before.preferences && !isAdopting) stored.set(preferences);
   });
+  const stopAdopting = stored.subscribe(() => {
+    const { preferences } = screen.store.getState();
+    const changes = Object.entries(stored.get() ?? {}).filter(
+      ([key, value]) => value !== preferences[key as keyof Preferences],
+    );
+    isAdopting = true;
+    if (changes.length > 0) screen.setPreferences(Object.fromEntries(changes));
+    isAdopting = false;
+  });
+  return () => {
+    stopSaving();
+    stopAdopting();
+  };
 }

@@ -12,6 +12,8 @@ export interface Format<T> {
   readonly print: (value: T) => string;
 }
 
+const CHANGE_EVENTS = ['storage', 'pageshow'];
+
 export const TEXT: Format<string> = { parse: String, print: String };
 
 /** `check` throws if the parsed value is not a `T`. */
@@ -21,9 +23,9 @@ export function json<T>(check: (value: unknown) => T): Format<T> {
 
 /** One value, or several with an `id` each. The key in the storage is `consensus-lab.`, the name and the id. */
 export class Stored<T> {
+  readonly area: Area;
   private readonly prefix: string;
   private readonly format: Format<T>;
-  private readonly area: Area;
   private readonly unsaved = new Map<string, T | null>();
   private readonly listeners = new Set<() => void>();
 
@@ -79,14 +81,12 @@ export class Stored<T> {
   }
 
   /** Returns null if the storage is blocked or full, or if its text is damaged. */
-  private access<R>(use: (storage: Storage) => R): R | null {
+  private access<R>(action: (storage: Storage) => R): R | null {
     try {
       const storage = this.area === 'memory' ? null : this.area === 'tab' ? sessionStorage : localStorage;
-      return storage ? use(storage) : null;
+      return storage ? action(storage) : null;
     } catch {
       return null;
     }
   }
 }
-
-const CHANGE_EVENTS = ['storage', 'pageshow'];

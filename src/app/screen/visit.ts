@@ -1,30 +1,23 @@
 /** Remembers on this device whether the visitor has finished or left the introduction. */
-const KEY = 'consensus-lab.opening';
+import { Stored, TEXT } from './stored.ts';
+
 const UNFINISHED = 'unfinished';
 
+const storedVisit = (): Stored<string> => new Stored('opening', TEXT);
+
+/** Without storage, no visitor counts as new. */
 export function isNewVisitor(): boolean {
-  try {
-    const visit = localStorage.getItem(KEY);
-    // Other visitors with stored preferences have used the lab before.
-    return visit === UNFINISHED || (visit === null && localStorage.getItem('consensus-lab.preferences') === null);
-  } catch {
-    return false;
-  }
+  const visit = storedVisit();
+  if (visit.get() !== null) return visit.get() === UNFINISHED;
+  // Other visitors with stored preferences have used the lab before.
+  return visit.isSaved() && new Stored('preferences', TEXT).get() === null;
 }
 
 /** Keeps a preference that was chosen during the introduction from counting as an earlier visit. */
 export function rememberUnfinishedVisit(): void {
-  try {
-    if (localStorage.getItem(KEY) === null) localStorage.setItem(KEY, UNFINISHED);
-  } catch {
-    /* Storage is unavailable, so the preference was not stored either. */
-  }
+  if (storedVisit().get() === null) storedVisit().set(UNFINISHED);
 }
 
 export function rememberVisit(): void {
-  try {
-    localStorage.setItem(KEY, 'seen');
-  } catch {
-    /* Storage is unavailable, and then no visitor counts as new. */
-  }
+  storedVisit().set('seen');
 }

@@ -10,6 +10,7 @@ import { timelineViewOf } from '#app/play/stepping/timeline-view.ts';
 import { writeFile } from '#app/share/file.ts';
 import { signature } from '#app/share/signature.ts';
 import { attachedSource, plugins } from '#protocols/index.ts';
+import { stubStorage } from '#testing/browser-storage.ts';
 import { idleLab, settled } from '#testing/idle-lab.ts';
 
 export const SOURCES = [...plugins, attachedSource];
@@ -19,12 +20,7 @@ await Promise.all(SOURCES.map(({ load }) => load()));
 
 /** Replaces the browser's globals until the test ends. `storage` backs `localStorage`. */
 export async function labInFakePage(hash = '', storage = new Map<string, string>()): Promise<Lab> {
-  const localStorage = {
-    getItem: (key: string) => storage.get(key) ?? null,
-    setItem: (key: string, value: string) => storage.set(key, value),
-  };
-  vi.stubGlobal('localStorage', localStorage);
-  vi.stubGlobal('window', Object.assign(new EventTarget(), { localStorage }));
+  vi.stubGlobal('window', stubStorage(storage).events);
   vi.stubGlobal('location', { hash, href: `https://lab.example/${hash}` });
   // No frame is ever drawn, so a run that plays stays at its event.
   vi.stubGlobal('requestAnimationFrame', () => 0);

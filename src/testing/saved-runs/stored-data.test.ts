@@ -94,7 +94,7 @@ test.each(['preferences', 'view', 'viewByRound'] as const)('stored %s: read and 
   expect([preferences]).toMatchObject(Object.values(stored));
   expect(isFirstVisit({ hash: '', search: '' }, false)).toBe(false);
   storage.clear();
-  onTestFinished(keepPreferences(lab.store));
+  onTestFinished(keepPreferences(lab.screen));
   lab.setPreferences(preferences);
   expect(parsedValues(storage)).toMatchObject(stored);
 });

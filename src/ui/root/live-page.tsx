@@ -6,6 +6,7 @@ import type { Follower } from '#app/tool-pages/attach/live/follower.ts';
 import { openLive } from '#app/tool-pages/attach/live/open-live.ts';
 import { placeOf, returnTo, type Place } from '#app/tool-pages/attach/live/place.ts';
 import { keepPreferences, storedPreferences } from '#app/screen/preferences.ts';
+import { json, Stored } from '#app/screen/stored.ts';
 import type { PluginSource } from '#model/plugin.ts';
 import { mountPartsImmediately } from '#ui/shared/loading/lazy.tsx';
 import { providePlugins } from '#ui/shared/loading/plugins.ts';
@@ -42,7 +43,7 @@ export async function showLive(source: PluginSource, element: HTMLElement, revea
   const { lab } = follower;
   Object.assign(globalThis, { lab });
   followLinkLanguage(lab.screen);
-  keepPreferences(lab.store);
+  keepPreferences(lab.screen);
   keepPlace(follower);
   root.render(
     <LabContext value={lab}>
@@ -84,12 +85,12 @@ async function cacheParts({ store }: Follower['lab']): Promise<void> {
 }
 
 function keepPlace(follower: Follower): void {
-  const key = `consensus-lab.live ${location.pathname}`;
-  try {
-    const kept = sessionStorage.getItem(key);
-    if (kept !== null) returnTo(follower, JSON.parse(kept) as Place);
-    addEventListener('pagehide', () => sessionStorage.setItem(key, JSON.stringify(placeOf(follower))));
-  } catch {
-    // Without session storage, a reloaded page shows the latest event.
-  }
+  const stored = new Stored(
+    `live ${location.pathname}`,
+    json((place) => place as Place),
+    'tab',
+  );
+  const kept = stored.get();
+  if (kept !== null) returnTo(follower, kept);
+  addEventListener('pagehide', () => stored.set(placeOf(follower)));
 }

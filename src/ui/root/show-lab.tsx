@@ -73,7 +73,7 @@ export async function showLab(
 
   const since = lab.store.getState();
   if (embedded) await connectEmbeddingPage(lab, plugins);
-  else keepPreferences(lab.store);
+  else keepPreferences(lab.screen);
   const address = location.hash !== hash ? 'typed' : isOpened ? 'opened' : 'failed';
   syncAddress(lab, plugins, routes, { address, since });
 }

@@ -2,7 +2,7 @@
  * Plays lessons in a real lab.
  * @module-tag slow
  */
-import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { InPlaceHost } from '#hosts/nodes/in-place-host.ts';
 import { parse, print } from '#model/text.ts';
 import { plugins } from '#protocols/index.ts';
@@ -206,10 +206,9 @@ test.each([
   [{ presenting: true }, false],
 ])('with %o, progress is stored: %s', async (screen, stored) => {
   const setItem = vi.fn<Storage['setItem']>();
-  const { lab, player } = await opened('#lesson=no-vote', screen);
-  vi.stubGlobal('window', { localStorage: { getItem: () => null, setItem } });
-  progressOf(lab);
-  vi.stubGlobal('window', undefined);
+  const { player } = await opened('#lesson=no-vote', screen);
+  vi.stubGlobal('localStorage', { getItem: () => null, setItem });
+  onTestFinished(() => void vi.stubGlobal('localStorage', undefined));
   await goTo(player, 'ended');
   expect(setItem.mock.calls.length > 0).toBe(stored);
 });

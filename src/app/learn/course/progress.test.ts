@@ -1,38 +1,48 @@
-import { expect, test } from 'vitest';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { stubStorage } from '#testing/browser-storage.ts';
 import { COURSE } from './course.ts';
-import { ProgressStore } from './progress.ts';
+import { countCompleted, ProgressStore } from './progress.ts';
 
-function device() {
-  const items = new Map<string, string>();
-  return {
-    items,
-    getItem: (key: string) => items.get(key) ?? null,
-    setItem: (key: string, text: string) => void items.set(key, text),
-    removeItem: (key: string) => void items.delete(key),
-  };
-}
+let browser: ReturnType<typeof stubStorage>;
+beforeEach(() => void (browser = stubStorage()));
+afterEach(() => void vi.unstubAllGlobals());
+
+test('a second tab shows a finished lesson, and forgets it, without a reload', () => {
+  const [one, other] = [new ProgressStore('device'), new ProgressStore('device')];
+  one.chooseCourse(true);
+  one.ended('lease', 50);
+  browser.tellOtherTabs();
+  expect(other.store.getState()).toMatchObject({ lessons: { lease: [50, null, 50] }, isShortCourse: true });
+  one.forget();
+  browser.tellOtherTabs();
+  expect(other.store.getState()).toEqual({ lessons: {}, challenges: {}, reviews: {}, steps: {} });
+});
+
+test('an import counts only the lessons that were finished', () => {
+  const imported = new ProgressStore('device').import(file({ a: [1, 0, 2], b: [1, 0, null], c: [1, null, null] }));
+  expect(countCompleted(imported)).toEqual({ lessons: 1, challenges: 0, steps: 0 });
+});
 
 test('the first answer and the best solution are kept across tabs', () => {
-  const storage = device();
-  const [one, other] = [new ProgressStore(storage), new ProgressStore(storage)];
+  const [one, other] = [new ProgressStore('device'), new ProgressStore('device')];
   one.answered('lease', 2, 10);
   other.answered('lease', 1, 20);
   other.won('silence', 2, 30);
   one.won('silence', 3, 40);
   one.ended('lease', 50);
-  expect(new ProgressStore(storage).store.getState()).toEqual({
+  expect(new ProgressStore('device').store.getState()).toEqual({
     lessons: { lease: [10, 2, 50] },
     challenges: { silence: [30, 2] },
     reviews: {},
     steps: {},
   });
   one.forget();
-  expect(storage.items.size).toBe(0);
+  expect(browser.items.size).toBe(0);
   expect(one.store.getState().lessons).toEqual({});
 });
 
 test('full progress takes under 46 bytes per record, and an import merges with existing progress', () => {
-  const [from, to] = [new ProgressStore(null), new ProgressStore(device())];
+  const [from, to] = [new ProgressStore('memory'), new ProgressStore('device')];
   for (const { id } of COURSE) {
     from.ended(id);
     from.reviewed(id);
@@ -46,7 +56,7 @@ test('full progress takes under 46 bytes per record, and an import merges with e
 });
 
 test('passed steps of the track survive reopening, an export and an import', () => {
-  const [from, to] = [new ProgressStore(device()), new ProgressStore(device())];
+  const [from, to] = [new ProgressStore('memory'), new ProgressStore('device')];
   from.openedStep('raft-1', 10);
   from.passedStep('raft-1', 20);
   from.openedStep('raft-2', 30);
@@ -58,12 +68,11 @@ test('passed steps of the track survive reopening, an export and an import', () 
 });
 
 test('the choice of the short course survives a reload, and the import of an older file', () => {
-  const storage = device();
-  const progress = new ProgressStore(storage);
+  const progress = new ProgressStore('device');
   for (const isShortCourse of [true, false]) {
     progress.chooseCourse(isShortCourse);
     progress.import(file({}));
-    expect(new ProgressStore(storage).store.getState()).toMatchObject({ isShortCourse });
+    expect(new ProgressStore('device').store.getState()).toMatchObject({ isShortCourse });
   }
 });
 
@@ -77,7 +86,7 @@ test.each([
   ['damaged at “lessons.lease.0”', file({ lease: ['x', 1, null] })],
   ['more than 500 records', file(Object.fromEntries(Array.from({ length: 500 }, (_, i) => [i, [1, 1, 1]])))],
 ])('a bad file changes nothing: %s', (why, text) => {
-  const progress = new ProgressStore(device());
+  const progress = new ProgressStore('device');
   progress.ended('chosen');
   const before = progress.export();
   expect(() => progress.import(text)).toThrow(why);
@@ -85,13 +94,11 @@ test.each([
 });
 
 test('if storage is corrupt or full, progress is kept in memory', () => {
-  const progress = new ProgressStore({
-    ...device(),
-    getItem: () => '{',
-    setItem: () => {
-      throw new Error('full');
-    },
+  browser.items.set('consensus-lab.progress', '{');
+  vi.spyOn(browser.storage, 'setItem').mockImplementation(() => {
+    throw new Error('full');
   });
+  const progress = new ProgressStore('device');
   progress.ended('lease', 1);
   progress.ended('chosen', 2);
   expect([progress.lasts, Object.keys(progress.store.getState().lessons)]).toEqual([false, ['lease', 'chosen']]);

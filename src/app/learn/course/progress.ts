@@ -3,9 +3,9 @@ import * as v from 'valibot';
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { sentence, TextError } from '#model/sentence.ts';
 import type { Lab } from '#app/lab.ts';
+import { Stored, type Area } from '#app/screen/stored.ts';
 import { courseStrings } from './strings/en.ts';
 
-const KEY = 'consensus-lab.progress';
 const FORMAT = 'consensus-lab progress 1';
 /** The maximum number of records of each kind. Unknown names are kept, because another release may use them. */
 const MOST_RECORDS = 500;
@@ -40,20 +40,19 @@ const ProgressFile = v.object({
   isShortCourse: v.optional(v.boolean()),
 });
 
-type DeviceStorage = Pick<Storage, 'getItem' | 'setItem' | 'removeItem'>;
-
 export class ProgressStore {
-  readonly store: StoreApi<CourseProgress> = createStore(() => NOTHING);
-  private storage: DeviceStorage | null;
+  readonly store: StoreApi<CourseProgress>;
+  private readonly stored: Stored<CourseProgress>;
 
-  constructor(storage: DeviceStorage | null) {
-    this.storage = storage;
-    this.store.setState(this.current());
+  constructor(area: Area) {
+    this.stored = new Stored('progress', { parse: parseProgress, print: printProgress }, area);
+    this.store = createStore(() => this.current());
+    this.stored.subscribe(() => this.store.setState(this.current(), true));
   }
 
   /** False if progress is lost when the page closes. */
   get lasts(): boolean {
-    return this.storage !== null;
+    return this.stored.isSaved();
   }
 
   /** Only the first answer is kept. */
@@ -101,40 +100,22 @@ export class ProgressStore {
   }
 
   forget(): void {
-    this.write((storage) => storage.removeItem(KEY));
-    this.store.setState(NOTHING);
+    this.stored.set(null);
   }
 
   private add(news: Partial<CourseProgress>): void {
-    const progress = merged(this.current(), { ...NOTHING, ...news });
-    this.write((storage) => storage.setItem(KEY, printProgress(progress)));
-    this.store.setState(progress);
+    this.stored.set(merged(this.current(), { ...NOTHING, ...news }));
   }
 
-  /** Reads from storage every time, because another tab may have changed it. */
   private current(): CourseProgress {
-    if (this.storage === null) return this.store.getState();
-    try {
-      const text = this.storage.getItem(KEY);
-      return text === null ? NOTHING : parseProgress(text);
-    } catch {
-      return this.store.getState();
-    }
-  }
-
-  private write(change: (storage: DeviceStorage) => void): void {
-    try {
-      if (this.storage !== null) change(this.storage);
-    } catch {
-      this.storage = null;
-    }
+    return this.stored.get() ?? NOTHING;
   }
 }
 
 const stores = new WeakMap<Lab['screen'], ProgressStore>();
 
 export function progressOf({ screen, store }: Lab): ProgressStore {
-  const progress = stores.get(screen) ?? new ProgressStore(store.getState().embedded ? null : deviceStorage());
+  const progress = stores.get(screen) ?? new ProgressStore(store.getState().embedded ? 'memory' : 'device');
   stores.set(screen, progress);
   return progress;
 }
@@ -144,16 +125,18 @@ export function recordProgress(lab: Lab): ProgressStore | null {
   return lab.store.getState().presenting ? null : progressOf(lab);
 }
 
-function deviceStorage(): DeviceStorage | null {
-  try {
-    return window.localStorage;
-  } catch {
-    return null;
-  }
+/** Counts what has been completed. A lesson or a step also has a record if it was only begun. */
+export function countCompleted({ lessons, challenges, steps }: CourseProgress) {
+  return {
+    lessons: Object.values(lessons).filter(([, , ended]) => ended !== null).length,
+    challenges: Object.keys(challenges).length,
+    steps: Object.values(steps).filter(([, passed]) => passed !== null).length,
+  };
 }
 
 /** Keeps the first answer, the best solution, the latest review and every passed step. */
 function merged(old: CourseProgress, news: CourseProgress): CourseProgress {
+  const isShortCourse = news.isShortCourse ?? old.isShortCourse;
   return {
     lessons: joined(old.lessons, news.lessons, (a, b) => {
       const [when, answer] = b[0] < a[0] ? b : a;
@@ -162,7 +145,7 @@ function merged(old: CourseProgress, news: CourseProgress): CourseProgress {
     challenges: joined(old.challenges, news.challenges, (a, b) => (b[1] < a[1] ? b : a)),
     reviews: joined(old.reviews, news.reviews, (a, b) => [Math.max(a[0], b[0]), Math.max(a[1], b[1])] as const),
     steps: joined(old.steps, news.steps, (a, b) => [Math.max(a[0], b[0]), a[1] ?? b[1]] as const),
-    isShortCourse: news.isShortCourse ?? old.isShortCourse,
+    ...(isShortCourse !== undefined && { isShortCourse }),
   };
 }
 

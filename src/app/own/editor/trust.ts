@@ -3,13 +3,14 @@
  * Code during which a tab was closed is the exception, because it may have frozen that tab.
  */
 import type { Lab } from '#app/lab.ts';
+import { Stored, TEXT, type Area } from '#app/screen/stored.ts';
 import { EXAMPLE_IDS, exampleSource } from '#hosts/own/examples.ts';
 import type { OwnPlugin } from '#model/own-tests.ts';
 import { hex, sha256 } from '#placement/hashes/digests.ts';
 import { RELEASED_EXAMPLES } from './released-examples.ts';
 
-const AGREED_KEY = 'consensus-lab.agreed';
-const RUNNING_KEY = 'consensus-lab.running';
+const AGREED_KEY = 'agreed';
+const RUNNING_KEY = 'running';
 const MAX_AGREED = 200;
 const MAX_LOOKS = 10;
 const LOOK_INTERVAL_MS = 15;
@@ -23,22 +24,15 @@ const agreedNow = new WeakMap<object, Set<string>>();
 const digestOf = (source: string): string => hex(sha256(source));
 
 function read(lab: Lab, key: string): readonly string[] {
-  try {
-    return lab.store.getState().embedded ? [] : (localStorage.getItem(key)?.split(' ') ?? []);
-  } catch {
-    return [];
-  }
+  return new Stored(key, TEXT, areaOf(lab)).get()?.split(' ') ?? [];
 }
 
+/** Without storage, the page asks again on the next visit. */
 function write(lab: Lab, key: string, digests: readonly string[]): void {
-  try {
-    if (lab.store.getState().embedded) return;
-    if (digests.length === 0) localStorage.removeItem(key);
-    else localStorage.setItem(key, digests.join(' '));
-  } catch {
-    /* Without storage, the page asks again on the next visit. */
-  }
+  new Stored(key, TEXT, areaOf(lab)).set(digests.length === 0 ? null : digests.join(' '));
 }
+
+const areaOf = (lab: Lab): Area => (lab.store.getState().embedded ? 'memory' : 'device');
 
 const without = (digests: readonly string[], digest: string) => digests.filter((other) => other !== digest);
 

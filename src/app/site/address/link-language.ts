@@ -6,11 +6,12 @@
 import { languageFor, matchLanguage } from '#app/screen/preferences.ts';
 import { loadLanguageOrEnglish } from '#app/screen/languages.ts';
 import type { Screen } from '#app/screen/screen.ts';
+import { Stored, TEXT } from '#app/screen/stored.ts';
 import type { Preferences } from '#app/state.ts';
 import type { Language } from '#model/language.ts';
 
-/** The key in session storage, which keeps the language of a link when the tab is reloaded. */
-const KEY = 'consensus-lab.link-language';
+/** Keeps the language of a link when the tab is reloaded. */
+const linkLanguage = new Stored('link-language', TEXT, 'tab');
 
 interface Split {
   /** Null if the parameter is missing or names no available language. */
@@ -30,7 +31,11 @@ export function splitLanguage(part: string): Split {
 /** The language in which the page opens. */
 export function findFirstLanguage(preferences: Preferences, embedded: boolean): Language {
   const linked = splitLanguage(location.hash).language ?? splitLanguage(location.search).language;
-  return linked ?? (embedded ? null : matchLanguage(kept() ?? '')) ?? languageFor(preferences, navigator.languages);
+  return (
+    linked ??
+    (embedded ? null : matchLanguage(linkLanguage.get() ?? '')) ??
+    languageFor(preferences, navigator.languages)
+  );
 }
 
 /** Loads the language in which the page opens, and marks the document with it. Call this before the address is read. */
@@ -59,7 +64,7 @@ export function followLinkLanguage(screen: Screen): void {
   window.addEventListener('hashchange', onAddress);
   if (embedded) return;
   screen.store.subscribe(({ language }, before) => {
-    if (language !== before.language && language !== kept()) keep(null);
+    if (language !== before.language && language !== linkLanguage.get()) linkLanguage.set(null);
   });
 }
 
@@ -70,23 +75,6 @@ function takeFromAddress(embedded: boolean): Language | null {
   if (fragment.rest !== hash || (query.rest !== search && !embedded))
     history.replaceState(history.state, '', pathname + (embedded ? search : query.rest) + fragment.rest);
   const language = fragment.language ?? query.language;
-  if (language !== null && !embedded) keep(language);
+  if (language !== null && !embedded) linkLanguage.set(language);
   return language;
-}
-
-function kept(): string | null {
-  try {
-    return sessionStorage.getItem(KEY);
-  } catch {
-    return null;
-  }
-}
-
-function keep(language: Language | null): void {
-  try {
-    if (language === null) sessionStorage.removeItem(KEY);
-    else sessionStorage.setItem(KEY, language);
-  } catch {
-    /* Storage is unavailable, so a reload returns to the reader's own language. */
-  }
 }

@@ -1,6 +1,6 @@
 /** Lets the user export, import or delete their progress. */
 import { useRef, useState } from 'react';
-import { progressOf } from '#app/learn/course/progress.ts';
+import { countCompleted, progressOf } from '#app/learn/course/progress.ts';
 import { admitFile, textOfFile } from '#app/site/files/file-text.ts';
 import { sentenceIn, TextError } from '#model/sentence.ts';
 import { download } from '#ui/shared/files.ts';
@@ -64,9 +64,8 @@ function ImportButton({ report }: { readonly report: Report }) {
     try {
       admitFile(file.size);
       const text = textOfFile(new Uint8Array(await file.arrayBuffer()));
-      const { lessons, challenges, steps } = progressOf(lab).import(text);
-      const passedSteps = Object.values(steps).filter(([, passed]) => passed !== null).length;
-      report(strings.imported(Object.keys(lessons).length, Object.keys(challenges).length, passedSteps));
+      const { lessons, challenges, steps } = countCompleted(progressOf(lab).import(text));
+      report(strings.imported(lessons, challenges, steps));
     } catch (error) {
       if (!(error instanceof TextError)) throw error;
       report(strings.notImported(file.name, sentenceIn(error.said, lab.store.getState().language)), true);

@@ -68,8 +68,8 @@ const en = {
     import: 'Import',
     imported: (lessons: number, challenges: number, steps: number) =>
       steps === 0
-        ? `Imported ${quantity(lessons, 'lesson')} and ${quantity(challenges, 'challenge')}.`
-        : `Imported ${quantity(lessons, 'lesson')}, ${quantity(challenges, 'challenge')} and ${quantity(steps, 'step')} of “Build Raft yourself”.`,
+        ? `Imported ${quantity(lessons, 'finished lesson')} and ${quantity(challenges, 'solved challenge')}.`
+        : `Imported ${quantity(lessons, 'finished lesson')}, ${quantity(challenges, 'solved challenge')} and ${quantity(steps, 'passed step')} of “Build Raft yourself”.`,
     notImported: (file: string, why: string) => `“${file}” was not imported: ${why}. Your progress is unchanged.`,
     forget: 'Forget',
     confirm: 'Forget all progress in this browser? This cannot be undone.',

@@ -50,8 +50,8 @@ export const table = translate<typeof learnStrings>('learn', {
     import: '导入',
     imported: (lessons, challenges, steps) =>
       steps === 0
-        ? zh`已导入 ${lessons} 节课和 ${challenges} 个挑战的进度。`
-        : zh`已导入 ${lessons} 节课、${challenges} 个挑战和“动手实现 Raft”中 ${steps} 个步骤的进度。`,
+        ? zh`已导入 ${lessons} 节已学完的课和 ${challenges} 个已完成的挑战。`
+        : zh`已导入 ${lessons} 节已学完的课、${challenges} 个已完成的挑战和“动手实现 Raft”中 ${steps} 个已通过的步骤。`,
     notImported: (file, why) => `未能导入“${file}”：${why}。你的进度没有变化。`,
     forget: '清除',
     confirm: '要清除此浏览器中的全部进度吗？清除后无法恢复。',
