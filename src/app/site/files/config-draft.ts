@@ -1,6 +1,7 @@
-/** The nginx or HAProxy file that the user has pasted or dropped. It outlives the page that shows it. */
+/** The nginx or HAProxy file that the user has pasted or dropped. It is a draft of the tab. */
 import { createStore } from 'zustand/vanilla';
 import type { Lab } from '#app/lab.ts';
+import { draftsOf } from '#app/screen/drafts.ts';
 import type { Notice } from '#balancing/config/parsed.ts';
 import { MAX_CONFIG_BYTES } from '#balancing/limits.ts';
 import { cachedPerObject } from '#base/maps.ts';
@@ -18,9 +19,18 @@ export interface ConfigDraft {
   readonly applied: { readonly pool: string; readonly notModelled: readonly Notice[] } | null;
 }
 
-export const configDraftOf = cachedPerObject((_lab: Lab) =>
-  createStore<ConfigDraft>(() => ({ text: '', name: '', pool: null, problem: null, isOpen: false, applied: null })),
-);
+export const configDraftOf = cachedPerObject((lab: Lab) => {
+  const store = createStore<ConfigDraft>(() => ({
+    text: '',
+    name: '',
+    pool: null,
+    problem: null,
+    isOpen: false,
+    applied: null,
+  }));
+  draftsOf(lab).follow('balancer file', store, ['text', 'name', 'pool']);
+  return store;
+});
 
 /** Replaces the text, unless the new one is too large. */
 export function setConfigText(lab: Lab, text: string, name: string): void {

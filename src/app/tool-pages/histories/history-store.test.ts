@@ -1,11 +1,21 @@
-import { beforeEach, expect, test } from 'vitest';
+import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import type { Lab } from '#app/lab.ts';
-import { historyOf, checkAgain, showHistory, stopChecking, weakerVerdicts } from './history-store.ts';
+import { stubStorage } from '#testing/browser-storage.ts';
+import {
+  historyOf,
+  checkAgain,
+  closeHistory,
+  restoreHistory,
+  showHistory,
+  stopChecking,
+  weakerVerdicts,
+} from './history-store.ts';
 
 const asked: unknown[] = [];
 const newLab = (): Lab =>
   ({
     openDialog: (dialog: unknown) => asked.push(dialog),
+    screen: { store: { getState: () => ({ embedded: false }) } },
     store: { getState: () => ({ language: 'en' }) },
   }) as unknown as Lab;
 const lab = newLab();
@@ -115,4 +125,20 @@ test('each lab has its own history', async () => {
     { name: 'fine.edn', progress: null, opened: { checkResult: { verdict: true } } },
     { name: 'hard.edn', progress: null, opened: {} },
   ]);
+});
+
+test('a reload checks the same history with the same options, unless it was closed', async () => {
+  stubStorage();
+  onTestFinished(() => void vi.unstubAllGlobals());
+  const [before, after, afterClosing] = [newLab(), newLab(), newLab()];
+  await showHistory(before, FINE, 'mine.edn');
+  await checkAgain(before, { consistency: 'sequential', initial: '7' });
+  await restoreHistory(after);
+  expect(historyOf(after).getState()).toMatchObject({
+    name: 'mine.edn',
+    opened: { consistency: 'sequential', initial: '7' },
+  });
+  closeHistory(after);
+  await restoreHistory(afterClosing);
+  expect(historyOf(afterClosing).getState().name).toBe('');
 });

@@ -5,6 +5,7 @@ import { faultIntervals, type FaultInterval } from '#checks/histories/fault-inte
 import { CONSISTENCIES, type Consistency } from '#checks/linearizability/result.ts';
 import { errorSentence, sentenceIn } from '#model/sentence.ts';
 import type { Lab } from '#app/lab.ts';
+import { draftsOf } from '#app/screen/drafts.ts';
 import { yieldToEventLoop } from '#hosts/event-loop.ts';
 import type { HistoryProgress, HistoryQuestion, OpenedHistory } from './open-history.ts';
 
@@ -36,17 +37,27 @@ const empty = (): HistoryState => ({
 });
 
 /** Shows a file as a history. Errors appear on the same page, and the current run is not affected. */
-export async function showHistory(lab: Lab, text: string, name: string): Promise<void> {
+export async function showHistory(lab: Lab, text: string, name: string, question: HistoryQuestion = {}): Promise<void> {
+  draftsOf(lab).set('history', { text, name });
+  draftsOf(lab).set('history question', question);
   historyOf(lab).setState({ name, progress: { part: 'reading', share: 0 }, opened: null, bands: [], problem: null });
   lab.openDialog({ type: 'history' });
   const { openHistory } = await import('./open-history.ts');
-  await doing(lab, (signal, progress) => openHistory(text, {}, signal, progress));
+  await doing(lab, (signal, progress) => openHistory(text, question, signal, progress));
+}
+
+/** Opens and checks the history that was open before a reload. */
+export async function restoreHistory(lab: Lab): Promise<void> {
+  const kept = draftsOf(lab).get<{ readonly text: string; readonly name: string }>('history');
+  if (kept === null || historyOf(lab).getState().name !== '') return;
+  await showHistory(lab, kept.text, kept.name, draftsOf(lab).get('history question') ?? {});
 }
 
 /** Forgets the history, so that the page asks for another one. */
 export function closeHistory(lab: Lab): void {
   historyOf(lab).getState().work.abort();
   historyOf(lab).setState(empty());
+  draftsOf(lab).set('history', null);
 }
 
 /** Checks the same history with a different model, consistency level or budget. */
@@ -117,8 +128,9 @@ async function doing(
     const opened = await task(work.signal, (progress) => {
       if (!work.signal.aborted) history.setState({ progress });
     });
-    if (!work.signal.aborted)
-      history.setState({ opened, bands: faultIntervals(opened.events), progress: null, problem: null });
+    if (work.signal.aborted) return;
+    draftsOf(lab).set('history question', opened.question);
+    history.setState({ opened, bands: faultIntervals(opened.events), progress: null, problem: null });
   } catch (error) {
     if (!work.signal.aborted)
       history.setState({ progress: null, problem: sentenceIn(errorSentence(error), lab.store.getState().language) });

@@ -7,6 +7,7 @@ import type { TraceFile } from '#checks/traces/trace-file.ts';
 import type { TraceNote } from '#checks/traces/trace-note.ts';
 import { readInWorker } from '#hosts/traces/trace-reader.ts';
 import type { Lab } from '#app/lab.ts';
+import { draftsOf } from '#app/screen/drafts.ts';
 
 export interface TraceState {
   readonly files: readonly TraceFile[];
@@ -19,6 +20,10 @@ export interface TraceState {
   readonly aside: boolean;
   /** Aborts parsing. */
   readonly work: AbortController;
+}
+
+interface KeptTrace extends Pick<TraceState, 'files' | 'notes'> {
+  readonly expressions: Expressions | null;
 }
 
 /** Each lab has its own trace. */
@@ -38,16 +43,26 @@ export async function showTrace(
   lab: Lab,
   files: readonly TraceFile[],
   notes: readonly TraceNote[] = [],
+  expressions: Expressions | null = null,
 ): Promise<void> {
+  draftsOf(lab).set('trace', null);
   traceOf(lab).setState({ files, notes, reading: null });
   lab.openDialog({ type: 'trace' });
-  await read(lab, null);
+  await read(lab, expressions);
+}
+
+/** Opens the files that were open before a reload. */
+export async function restoreTrace(lab: Lab): Promise<void> {
+  const kept = draftsOf(lab).get<KeptTrace>('trace');
+  if (kept !== null && traceOf(lab).getState().files.length === 0)
+    await showTrace(lab, kept.files, kept.notes, kept.expressions);
 }
 
 /** Forgets the trace, so that the page asks for another one. */
 export function closeTrace(lab: Lab): void {
   traceOf(lab).getState().work.abort();
   traceOf(lab).setState(empty());
+  draftsOf(lab).set('trace', null);
 }
 
 /** Parses the same files with different regular expressions. */
@@ -58,10 +73,13 @@ export async function readAgain(lab: Lab, expressions: Expressions): Promise<voi
 /** Parses the files, aborting any earlier attempt. */
 async function read(lab: Lab, expressions: Expressions | null): Promise<void> {
   const trace = traceOf(lab);
-  const { files, work: before } = trace.getState();
+  const { files, notes, work: before } = trace.getState();
   before.abort();
   const work = new AbortController();
   trace.setState({ working: true, work });
   const answer = await readInWorker(files, expressions, work.signal);
-  if (answer !== null) trace.setState({ ...answer, working: false });
+  if (answer === null) return;
+  // Only now, so that a reload escapes from an expression that never finishes.
+  draftsOf(lab).set('trace', { files, notes, expressions } satisfies KeptTrace);
+  trace.setState({ ...answer, working: false });
 }

@@ -1,6 +1,7 @@
 /** The history checker. It asks for a history, and then shows the verdict and the operations. */
+import { useLayoutEffect } from 'react';
 import { useStore } from 'zustand';
-import { historyOf, showHistory } from '#app/tool-pages/histories/history-store.ts';
+import { historyOf, restoreHistory, showHistory } from '#app/tool-pages/histories/history-store.ts';
 import { HISTORY_SAMPLES } from '#app/tool-pages/histories/samples.ts';
 import { useLocalContent } from '#ui/shared/copy/page-link.ts';
 import { TextEntry } from '#ui/shared/page/TextEntry.tsx';
@@ -14,6 +15,7 @@ export function HistoryView({ title }: PageProps) {
   const lab = useLab();
   const strings = useStrings(historyStrings);
   const { name, opened, progress, problem } = useStore(historyOf(lab));
+  useLayoutEffect(() => void restoreHistory(lab), [lab]);
   useLocalContent(opened === null ? null : 'input');
   if (opened !== null) return <CheckedHistory key={name} title={title} opened={opened} />;
   return (
@@ -22,6 +24,7 @@ export function HistoryView({ title }: PageProps) {
         <CheckingProgress progress={progress} />
       ) : (
         <TextEntry
+          draftName="history box"
           strings={strings.entry}
           samples={HISTORY_SAMPLES}
           problem={problem === null ? null : { name, title: strings.failed(name), detail: problem }}

@@ -2,6 +2,7 @@
 import { ArrowRight, FilePlus } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
+import { draftsOf } from '#app/screen/drafts.ts';
 import { replacePageQuery } from '#app/site/address/page-query.ts';
 import { EXPERIMENTS } from '#app/tool-pages/pipeline/experiments.ts';
 import { encodePipelineQuery } from '#app/tool-pages/pipeline/pipeline-address.ts';
@@ -58,6 +59,7 @@ function useAddress(query: string): void {
       if (state.refusal?.kind !== 'address')
         replacePageQuery(lab, { name: 'pipeline', path: 'tools/pipeline' }, encodePipelineQuery(state));
     };
+    draftsOf(lab).follow('pipeline', pipeline, ['copies']);
     openPipelineQuery(query);
     write();
     return pipeline.subscribe(write);

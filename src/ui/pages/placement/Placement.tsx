@@ -6,10 +6,11 @@ import { useEffect } from 'react';
 import { useStore } from 'zustand';
 import { placementLesson, placementLessonLink } from '#app/learn/course/placement-status.ts';
 import { placementLink, followPlacement } from '#app/tool-pages/placement/placement-address.ts';
-import { startPlacementStats } from '#app/tool-pages/placement/placement-store.ts';
+import { draftsOf } from '#app/screen/drafts.ts';
+import { placement, startPlacementStats } from '#app/tool-pages/placement/placement-store.ts';
 import { lazyPart, LazyPart } from '#ui/shared/loading/lazy.tsx';
 import { ViewFrame, type PageProps } from '#ui/shared/page/ViewFrame.tsx';
-import { useLabState, useStrings } from '#ui/shared/use-lab.ts';
+import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import { usePageLink } from '#ui/shared/copy/page-link.ts';
 import { placementViewStrings } from './strings/en.ts';
 import { Workbench } from './Workbench.tsx';
@@ -23,6 +24,8 @@ export function Placement({ title }: PageProps) {
   const lesson = useStore(placementLesson);
   // The lesson's link holds the answer, so a student can hand it in.
   usePageLink(() => (lesson === null ? placementLink() : `#${placementLessonLink(lesson)}`));
+  const lab = useLab();
+  useEffect(() => draftsOf(lab).follow('placement', placement, ['ownKeys']), [lab]);
   useEffect(() => startPlacementStats(), []);
   useEffect(() => followPlacement(language), [language]);
   // The lesson ends when the page closes.

@@ -1,8 +1,8 @@
 /** The form that asks the user how to parse a log. */
-import { useState } from 'react';
 import { COLLECTED_LOG_EXPRESSIONS, KNOWN_EXPRESSIONS, type Expressions } from '#app/tool-pages/traces/trace.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import page from '#ui/shared/page/page.module.css';
+import { useKeptState } from '#ui/shared/use-kept-state.ts';
 import { useStrings } from '#ui/shared/use-lab.ts';
 import styles from './traces.module.css';
 import { traceViewStrings } from './strings/en.ts';
@@ -25,8 +25,8 @@ interface Props {
 
 export function ExpressionForm({ name, text, given, wrong, working, aside, read, cancel }: Props) {
   const strings = useStrings(traceViewStrings).form;
-  const [lines, setLines] = useState(given.lines);
-  const [executions, setExecutions] = useState(given.executions);
+  const [{ lines, executions }, setTyped] = useKeptState(`expressions ${name} ${text.length}`, given);
+  const setLines = (typed: string): void => setTyped({ lines: typed, executions });
   return (
     <form
       className={styles.form}
@@ -63,14 +63,21 @@ export function ExpressionForm({ name, text, given, wrong, working, aside, read,
           value={executions}
           spellCheck={false}
           autoCapitalize="off"
-          onChange={(event) => setExecutions(event.target.value)}
+          onChange={(event) => setTyped({ lines, executions: event.target.value })}
         />
         <small>{strings.executionsHint}</small>
       </label>
       {!aside && <p>{strings.unguarded}</p>}
       <div className={styles.actions}>
         {cancel !== null && (
-          <button type="button" className={controls.button} onClick={cancel}>
+          <button
+            type="button"
+            className={controls.button}
+            onClick={() => {
+              setTyped(null);
+              cancel();
+            }}
+          >
             {strings.cancel}
           </button>
         )}

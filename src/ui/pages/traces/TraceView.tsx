@@ -1,9 +1,9 @@
 /** The page that shows a trace written by another tool, and explains what the trace cannot show. */
 import { ClipboardPaste, FolderOpen } from 'lucide-react';
-import { useState, type ReactNode } from 'react';
+import { useLayoutEffect, useState, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { TRACE_SAMPLES } from '#app/tool-pages/traces/samples.ts';
-import { closeTrace, readAgain, showTrace, traceOf } from '#app/tool-pages/traces/trace-store.ts';
+import { closeTrace, readAgain, restoreTrace, showTrace, traceOf } from '#app/tool-pages/traces/trace-store.ts';
 import { traceStrings } from '#app/tool-pages/traces/strings/en.ts';
 import { useLocalContent } from '#ui/shared/copy/page-link.ts';
 import { openFolder } from '#ui/shared/file-chooser.ts';
@@ -17,7 +17,9 @@ import { traceViewStrings } from './strings/en.ts';
 
 export function TraceView({ title }: PageProps) {
   const strings = useStrings(traceViewStrings);
-  const { files, reading, working } = useStore(traceOf(useLab()));
+  const lab = useLab();
+  const { files, reading, working } = useStore(traceOf(lab));
+  useLayoutEffect(() => void restoreTrace(lab), [lab]);
   useLocalContent(reading === null ? null : 'input');
   if (reading !== null)
     return <Opened key={files.map(({ path, text }) => `${path} ${text.length}`).join()} title={title} />;
@@ -55,6 +57,7 @@ function Entry({ problem }: { readonly problem: { readonly name: string; readonl
   const lab = useLab();
   return (
     <TextEntry
+      draftName="trace box"
       strings={useStrings(traceViewStrings).entry}
       samples={TRACE_SAMPLES}
       problem={problem === null ? null : { ...problem, title: `${problem.name}:` }}

@@ -1,26 +1,30 @@
 /**
- * What the user has typed in a dialog. It survives Escape, the close button and a click outside, and is discarded only
- * when the dialog is submitted or cancelled.
+ * What the user has typed in a dialog. It survives Escape, the close button, a click outside and a reload, and is
+ * discarded only when the dialog is submitted or cancelled.
  */
 import { useState } from 'react';
 import type { Lab } from '#app/lab.ts';
-import { cachedPerObject } from '#base/maps.ts';
+import { draftsOf } from '#app/screen/drafts.ts';
+import { isOwnName } from '#model/own-name.ts';
 import { useLab } from '#ui/shared/use-lab.ts';
 
-type Draft = Map<string, unknown>;
+type Draft = { readonly [field: string]: unknown };
 
 /** Every other dialog takes its defaults from the scenario, and so has one draft per scenario. */
 const SAME_IN_ALL_SCENARIOS: ReadonlySet<string | undefined> = new Set(['exercise', 'palette']);
 
-const draftsOf = cachedPerObject((_: Lab) => new Map<string, Draft>());
+/** A changed setting, rule or size keeps the draft, and so does a change to the user's own code. */
+function nameOfDraft(lab: Lab): string {
+  const { dialog, plugin, original } = lab.store.getState();
+  const { name } = plugin.protocol;
+  const scope = SAME_IN_ALL_SCENARIOS.has(dialog?.type) ? [] : [isOwnName(name) ? '' : name, original.scenarioId];
+  return ['dialog', dialog?.type, ...scope].join();
+}
 
-function draftOfOpenDialog(lab: Lab): Draft {
-  const { dialog, plugin, scenarioId } = lab.store.getState();
-  const scope = SAME_IN_ALL_SCENARIOS.has(dialog?.type) ? [] : [plugin.protocol.name, scenarioId];
-  const key = [dialog?.type, ...scope].join();
-  const drafts = draftsOf(lab);
-  if (!drafts.has(key)) drafts.set(key, new Map());
-  return drafts.get(key)!;
+const draftOfOpenDialog = (lab: Lab): Draft => draftsOf(lab).get<Draft>(nameOfDraft(lab)) ?? {};
+
+function saveField(lab: Lab, name: string, value: unknown): void {
+  draftsOf(lab).set(nameOfDraft(lab), { ...draftOfOpenDialog(lab), [name]: value });
 }
 
 /**
@@ -30,12 +34,12 @@ function draftOfOpenDialog(lab: Lab): Draft {
 export function useDraftField<T>(name: string, initial: T, given?: T): readonly [T, (value: T) => void] {
   const lab = useLab();
   const [value, setValue] = useState((): T => {
+    if (given !== undefined) saveField(lab, name, given);
     const draft = draftOfOpenDialog(lab);
-    if (given !== undefined) draft.set(name, given);
-    return draft.has(name) ? (draft.get(name) as T) : initial;
+    return Object.hasOwn(draft, name) ? (draft[name] as T) : initial;
   });
   const edit = (next: T): void => {
-    draftOfOpenDialog(lab).set(name, next);
+    saveField(lab, name, next);
     setValue(next);
   };
   return [value, edit];
@@ -43,5 +47,5 @@ export function useDraftField<T>(name: string, initial: T, given?: T): readonly 
 
 /** Call this while the dialog is still open. Its fields keep their values until it closes. */
 export function discardDraft(lab: Lab): void {
-  draftOfOpenDialog(lab).clear();
+  draftsOf(lab).set(nameOfDraft(lab), null);
 }

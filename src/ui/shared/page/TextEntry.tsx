@@ -1,9 +1,10 @@
 /** The start page of a tool that reads text. The user pastes it, chooses or drops a file, or tries a sample. */
 import { FileUp } from 'lucide-react';
-import { useEffect, useId, useRef, useState } from 'react';
+import { useEffect, useId, useRef } from 'react';
 import { spaceAfter } from '#base/prose.ts';
 import { openFile } from '#ui/shared/file-chooser.ts';
 import controls from '#ui/shared/theme/controls.module.css';
+import { useKeptState } from '#ui/shared/use-kept-state.ts';
 import { useLab } from '#ui/shared/use-lab.ts';
 import { Card } from './Card.tsx';
 import content from './content.module.css';
@@ -23,6 +24,8 @@ export interface TextEntryStrings<Sample extends string> {
 }
 
 interface Props<Sample extends string> {
+  /** The name under which the box keeps its text, so that the user can come back and edit it. */
+  readonly draftName: string;
   readonly strings: TextEntryStrings<Sample>;
   /** The first one is also the placeholder of the box. */
   readonly samples: { readonly [id in Sample]: string };
@@ -31,22 +34,18 @@ interface Props<Sample extends string> {
   readonly open: (text: string, name: string) => void;
 }
 
-/** The text of each tool's box, by the tool's samples. It outlives the page, so that the user can come back and edit it. */
-const drafts = new WeakMap<object, { readonly text: string; readonly isSample: boolean }>();
-
-export function TextEntry<Sample extends string>({ strings, samples, problem, open }: Props<Sample>) {
+export function TextEntry<Sample extends string>({ draftName, strings, samples, problem, open }: Props<Sample>) {
   const lab = useLab();
   const id = useId();
   const box = useRef<HTMLTextAreaElement>(null);
-  const [text, setText] = useState(drafts.get(samples)?.text ?? '');
+  const [text, setText] = useKeptState(draftName, '');
   const detail = problem?.name === strings.pasted ? problem.detail : null;
   useEffect(() => {
     if (detail !== null) selectNamedLine(box.current!, detail);
   }, [detail]);
   const trySample = (sample: Sample): void => {
     // A sample never replaces what the user has typed.
-    if (text.trim() === '' || drafts.get(samples)?.isSample === true)
-      drafts.set(samples, { text: samples[sample], isSample: true });
+    if (text.trim() === '' || Object.values(samples).includes(text)) setText(samples[sample]);
     open(samples[sample], strings.samples[sample].title);
   };
   return (
@@ -73,10 +72,7 @@ export function TextEntry<Sample extends string>({ strings, samples, problem, op
           wrap="off"
           spellCheck={false}
           autoCapitalize="off"
-          onChange={({ target: { value } }) => {
-            drafts.set(samples, { text: value, isSample: false });
-            setText(value);
-          }}
+          onChange={({ target }) => setText(target.value)}
         />
         <div className={styles.actions}>
           <button

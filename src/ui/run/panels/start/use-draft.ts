@@ -4,12 +4,14 @@ import { startNodes } from '#app/play/scenarios/open-scenario.ts';
 import { readRows, rowsOf, type Row, type StartContext } from '#app/play/start/draft.ts';
 import { endOfStart } from '#app/narration/rounds/stops.ts';
 import { controllerOf } from '#app/play/stepping/controller.ts';
+import { draftsOf } from '#app/screen/drafts.ts';
 import { factsLeftOutOf } from '#app/share/left-out-facts.ts';
 import type { Scenario } from '#model/trace.ts';
 import { useLab } from '#ui/shared/use-lab.ts';
 
-/** Rows that could not be applied are still there when the editor opens again. */
-const unfinished = new WeakMap<Scenario, readonly Row[]>();
+/** Rows that could not be applied are still there when the editor opens again on the same start. */
+const nameOfDraft = (context: StartContext): string =>
+  `start ${JSON.stringify([context.scenario.protocol, rowsOf(context).map(({ text }) => text)])}`;
 
 /** A half-typed cell is not an error yet. */
 const TYPING_PAUSE_MS = 600;
@@ -29,7 +31,7 @@ function useSettled(value: string | undefined): string | undefined {
 export function useDraft(context: StartContext) {
   const lab = useLab();
   const [applied, setApplied] = useState(() => rowsOf(context));
-  const [rows, setRows] = useState(unfinished.get(context.scenario) ?? applied);
+  const [rows, setRows] = useState(() => draftsOf(lab).get<readonly Row[]>(nameOfDraft(context)) ?? applied);
   const opened = useRef([context.scenario]);
   const typed = JSON.stringify(rows.map((row) => ({ ...row, text: row.text.trim() })));
   const isTyping = useSettled(typed) !== typed;
@@ -52,11 +54,8 @@ export function useDraft(context: StartContext) {
   const apply = (next: readonly Row[]): boolean => {
     setRows(next);
     const { scenario, problem } = readRows(context, next);
-    if (problem !== null) {
-      unfinished.set(opened.current.at(-1)!, next);
-      return false;
-    }
-    unfinished.delete(opened.current.at(-1)!);
+    draftsOf(lab).set(nameOfDraft({ ...context, scenario: opened.current.at(-1)! }), problem === null ? null : next);
+    if (problem !== null) return false;
     if (keyOf(scenario) !== keyOf(readRows(context, applied).scenario)) {
       opened.current.push(scenario);
       setApplied(next);
