@@ -1,4 +1,4 @@
-/** Typed text survives the dismissal of its dialog. */
+/** Typed text survives the dismissal of its dialog or page, and a reload. */
 import type { Locator, Page } from '@playwright/test';
 import type { Dialog } from '#app/state.ts';
 import { expect, test } from './lab.ts';
@@ -29,6 +29,12 @@ test('a dialog keeps typed text until it is submitted or cancelled', async ({ la
     await expect(await openField(page, dialog, label)).toHaveValue(text);
     await lab.press('Escape');
   }
+  await page.reload();
+  await lab.settles();
+  for (const [dialog, label, text] of TYPED) {
+    await expect(await openField(page, dialog, label)).toHaveValue(text);
+    await lab.press('Escape');
+  }
   for (const [index, name] of ['Cancel', 'Send'].entries()) {
     const [dialog, label, text] = TYPED[index]!;
     await expect(await openField(page, dialog, label)).toHaveValue(text);
@@ -36,4 +42,37 @@ test('a dialog keeps typed text until it is submitted or cancelled', async ({ la
     await expect(await openField(page, dialog, label)).not.toHaveValue(text);
     await lab.press('Escape');
   }
+});
+
+test('a pasted log is on screen again after a reload, and stays out of the address', async ({ lab, page }) => {
+  await lab.open('#/tools/trace');
+  const log = '2024-05-01T10:00:00.000Z host=alpha started\n2024-05-01T10:00:01.000Z host=beta started';
+  const box = page.getByRole('textbox', { name: 'Paste a log or a trace' });
+  await box.fill(log);
+  await page.reload();
+  await expect(box).toHaveValue(log);
+  await page.getByRole('button', { name: 'Show the timeline' }).click();
+  const lane = page.getByRole('main').getByText('alpha').first();
+  await expect(box).toBeHidden();
+  await expect(lane).toBeVisible();
+  await page.reload();
+  await expect(lane).toBeVisible();
+  await expect(box).toBeHidden();
+  await expect(page).toHaveURL(/#\/tools\/trace$/);
+});
+
+test('a file can be created, renamed, deleted and restored', async ({ lab, page }) => {
+  await lab.open('#/raft/election-and-write');
+  await lab.fromMenu('menuitem', 'Write your own protocol');
+  const menu = (name: string) => page.getByRole('button', { name: `Files and examples: ${name}`, exact: true });
+  await menu('broadcast.ts').click();
+  await page.getByRole('menuitem', { name: 'New file' }).click();
+  await expect(page.getByRole('textbox', { name: 'File name' })).toBeFocused();
+  await page.keyboard.type('gossip');
+  await page.keyboard.press('Enter');
+  await expect(menu('gossip.ts')).toBeFocused();
+  await menu('gossip.ts').click();
+  await page.getByRole('menuitem', { name: 'Delete from this browser' }).click();
+  await page.getByRole('region', { name: 'Code editor' }).getByRole('button', { name: 'Undo', exact: true }).click();
+  await expect(page.locator('[data-place=storage]')).toHaveText('Saved');
 });

@@ -3,27 +3,33 @@ import { progressOf } from '#app/learn/course/progress.ts';
 import { editorOf } from '#app/own/editor/editor.ts';
 import { openDocument } from '#app/own/editor/open.ts';
 import { runCode } from '#app/own/editor/run-code.ts';
+import { savedFiles } from '#app/own/editor/saved-files.ts';
+import { isTrackFile, TRACK_DOCUMENT } from '#app/own/editor/track-file.ts';
 import type { Lab } from '#app/lab.ts';
 import { STARTING_CODE, trackTests } from '#hosts/own/track.ts';
 import type { TrackStep } from '#model/track.ts';
-import { numberOf, TRACK_DOCUMENT } from './track.ts';
+import { numberOf } from './track.ts';
 
-const FILE = { id: TRACK_DOCUMENT, fileName: 'raft.ts' };
+/** The user's file: the one that this tab had open last, or else the one that was saved last. */
+function fileOf(lab: Lab): { readonly id: string; readonly fileName: string } {
+  const files = [editorOf(lab).lastFile ?? [], savedFiles()].flat();
+  return files.find(isTrackFile) ?? { id: TRACK_DOCUMENT, fileName: 'raft.ts' };
+}
 
 /** Opens the user's code, or the starter code if there is none yet. A solution is never opened without being asked for. */
 export function openStep(lab: Lab, step: TrackStep): Promise<boolean> {
   progressOf(lab).openedStep(step);
-  return openDocument(lab, { ...FILE, initial: STARTING_CODE['raft-1'], tab: 'task' });
+  return openDocument(lab, { ...fileOf(lab), initial: STARTING_CODE['raft-1'], tab: 'task' });
 }
 
 /** Replaces the user's code with the solution of the previous step, or with the starter code in the first step. */
 export function takeStartingCode(lab: Lab, step: TrackStep): Promise<boolean> {
-  return openDocument(lab, { ...FILE, initial: STARTING_CODE[step], replace: true, tab: 'task' });
+  return openDocument(lab, { ...fileOf(lab), initial: STARTING_CODE[step], replace: true, tab: 'task' });
 }
 
 export function assignTests(lab: Lab, step: TrackStep, title: string): void {
   editorOf(lab).setSuite({
-    documentId: TRACK_DOCUMENT,
+    appliesTo: isTrackFile,
     title,
     tests: trackTests(step, lab.store.getState().language),
     onDone(results) {

@@ -2,9 +2,6 @@
 import type { CourseProgress } from '#app/learn/course/progress.ts';
 import { TRACK_STEPS, type TrackStep } from '#model/track.ts';
 
-/** The id of the editor's saved file, which all steps share. */
-export const TRACK_DOCUMENT = 'raft-track';
-
 /** The extended version, whose section numbers the steps and hints use. */
 export const RAFT_PAPER = 'https://raft.github.io/raft.pdf';
 

@@ -147,3 +147,12 @@ test('code during which a tab froze does not run again by itself', async () => {
   await open(tab);
   expect([asked, workerRequests, sourcesOn(tab.lab)]).toEqual([[{ source: SOURCE, wasInterrupted: true }], [], [null]]);
 });
+
+test('Edit without running closes the page that would hide the editor', async () => {
+  const link = await addressOf(await authorsLab());
+  const { lab, plugins } = await strangersTab();
+  lab.openDialog({ type: 'home' });
+  answerQuestions(lab, 'edit');
+  await openFragment(lab, plugins, link);
+  expect([lab.store.getState().page, editorOf(lab).document.text]).toEqual([null, SOURCE]);
+});

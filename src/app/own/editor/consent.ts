@@ -42,6 +42,7 @@ function showInEditor(lab: Lab, source: string, error: CodeError | null): void {
   editor.showSource(source);
   if (error !== null) editor.fail(source, error);
   editor.reveal('code');
+  lab.closePage();
 }
 
 /** Closing the dialog in any way, or opening another in its place, cancels. */

@@ -2,8 +2,9 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { openTab, stubBrowser } from '#testing/editor-tabs.ts';
 import { editorOf, type Editor } from './editor.ts';
-import { openCodeFile } from './open.ts';
+import { fillEmptyEditor, openCodeFile } from './open.ts';
 import { deleteFile, savedFile, savedFiles } from './saved-files.ts';
+import { isTrackFile } from './track-file.ts';
 
 let browser: ReturnType<typeof stubBrowser>;
 beforeEach(() => void (browser = stubBrowser()));
@@ -42,7 +43,7 @@ test('a tab follows the edits of another tab', async () => {
   const first = await editorWith('one');
   const second = await secondTabOf(first);
   first.edit('one two');
-  browser.events.dispatchEvent(Object.assign(new Event('storage'), { key: [...browser.items.keys()][0] }));
+  browser.tellOtherTabs();
   expect(second.document.text).toBe('one two');
   second.edit('one two three');
   expect(savedTexts()).toEqual(['one two three']);
@@ -51,7 +52,8 @@ test('a tab follows the edits of another tab', async () => {
 test('a tab that has missed an edit keeps the other text as a copy', async () => {
   const first = await editorWith('one');
   const second = await secondTabOf(first);
-  first.edit('from the first tab');
+  const [key, stored] = [...browser.items][0]!;
+  browser.items.set(key, stored.replace('one', 'from the first tab'));
   second.edit('from the second tab');
   expect(savedTexts()).toEqual(['from the first tab', 'from the second tab']);
 });
@@ -82,4 +84,61 @@ test('a deleted file stays in the editor, and a damaged entry does not hide the 
   editor.delete();
   browser.items.set('consensus-lab.file.damaged', '{"text":');
   expect([editor.document.text, savedTexts()]).toEqual(['deleted', ['kept']]);
+});
+
+const savedNames = (): readonly string[] =>
+  savedFiles()
+    .map(({ fileName }) => fileName)
+    .toSorted();
+
+test('no two files get the same name', async () => {
+  await editorWith('first');
+  await editorWith('second');
+  const editor = await editorWith('third');
+  expect(savedNames()).toEqual(['mine-2.ts', 'mine-3.ts', 'mine.ts']);
+  expect([editor.rename('mine'), editor.rename(' '), editor.document.fileName]).toEqual([false, true, 'mine-3.ts']);
+  expect([editor.rename(' gossip '), savedNames()]).toEqual([true, ['gossip.ts', 'mine-2.ts', 'mine.ts']]);
+});
+
+test('a second tab follows a new name, a deletion and its undo', async () => {
+  const first = await editorWith('text');
+  const second = await secondTabOf(first);
+  first.rename('gossip');
+  first.delete();
+  browser.tellOtherTabs();
+  expect([savedNames(), second.document]).toMatchObject([[], { fileName: 'gossip.ts', place: 'deleted' }]);
+  first.restore(first.deletedFiles[0]!);
+  browser.tellOtherTabs();
+  expect([savedNames(), first.document.place, second.document.place]).toEqual([['gossip.ts'], 'storage', 'storage']);
+});
+
+test('a deleted file can be restored after a reload, without replacing a newer one', async () => {
+  const before = await editorWith('old');
+  before.delete();
+  before.edit('new');
+  const editor = editorOf((await openTab()).lab);
+  editor.restore(editor.deletedFiles[0]!);
+  expect([savedTexts(), editor.deletedFiles]).toEqual([['new', 'old'], []]);
+});
+
+test('a reload shows the file of its own tab, not the one that another tab saved last', async () => {
+  await editorWith('this tab');
+  const other = { fileName: 'other.ts', text: 'other tab', ran: null, savedAt: Date.now() + 1000 };
+  browser.items.set('consensus-lab.file.other', JSON.stringify(other));
+  const { lab } = await openTab();
+  await fillEmptyEditor(lab);
+  expect(editorOf(lab).document.text).toBe('this tab');
+});
+
+test('any file can be copied to “Build Raft yourself”', async () => {
+  const editor = await editorWith('renamed beyond recognition');
+  editor.copyToTrack();
+  expect(
+    savedFiles()
+      .map((file) => [file.fileName, isTrackFile(file)])
+      .toSorted(),
+  ).toEqual([
+    ['mine-2.ts', true],
+    ['mine.ts', false],
+  ]);
 });

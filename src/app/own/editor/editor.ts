@@ -4,6 +4,7 @@
  */
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Lab } from '#app/lab.ts';
+import { draftsOf } from '#app/screen/drafts.ts';
 import { cachedPerObject } from '#base/maps.ts';
 import type { CoverageSummary } from '#checks/verify/coverage.ts';
 import { CodeError, ownCode, splitCodeError } from '#model/own-name.ts';
@@ -12,14 +13,17 @@ import type { Millis, NodeId } from '#model/protocol.ts';
 import { errorSentence, sentenceIn } from '#model/sentence.ts';
 import {
   deleteFile,
+  freeName,
+  isNameTaken,
   isOnlyInMemory,
   newFileId,
-  onSavedInOtherTab,
+  onFilesChanged,
   savedFile,
   savedFiles,
   saveFile,
   type SavedFile,
 } from './saved-files.ts';
+import { TRACK_DOCUMENT } from './track-file.ts';
 
 export type EditorTab = 'task' | 'code' | 'tests';
 
@@ -38,7 +42,7 @@ export interface EditorDocument {
 
 /** Tests that replace a document's own ones. */
 export interface Suite {
-  readonly documentId: string;
+  readonly appliesTo: (document: EditorDocument) => boolean;
   readonly title: string;
   readonly tests: Tests;
   readonly onDone?: (results: readonly TestResult[]) => void;
@@ -88,7 +92,14 @@ interface EditorState {
 
 const NO_DOCUMENT: EditorDocument = { key: 0, id: null, fileName: '', text: '', ran: null, place: 'elsewhere' };
 const DEFAULT_NAME = 'protocol';
-const MAX_NAME_LENGTH = 40;
+export const MAX_NAME_LENGTH = 40;
+const MAX_DELETED_FILES = 5;
+
+/** The saved file that this tab had open last, and its code in this tab's run. Another tab may have changed it since. */
+interface OpenFile {
+  readonly id: string;
+  readonly ran: string | null;
+}
 
 export class Editor {
   readonly lab: Lab;
@@ -103,6 +114,7 @@ export class Editor {
     tests: null,
   }));
   private readonly jobs = new Map<'run' | 'tests', AbortController>();
+  private isSaving = false;
 
   constructor(lab: Lab) {
     this.lab = lab;
@@ -113,9 +125,23 @@ export class Editor {
       const hasLeft = ownCode(before.plugin.protocol.name) !== null && ownCode(plugin.protocol.name) === null;
       if (hasLeft && lab.screen.drawers.getState().tab === 'code') lab.screen.drawers.setState({ tab: null });
     });
-    onSavedInOtherTab(({ id, text }) => {
-      if (id === this.document.id && text !== this.document.text) this.update({ text });
+    onFilesChanged(() => this.followFile());
+    this.store.subscribe(({ document }, before) => {
+      if (document.id !== before.document.id || document.ran !== before.document.ran) this.rememberFile();
     });
+    this.rememberFile();
+  }
+
+  /** The saved file that this tab had open last, even before a reload. */
+  get lastFile(): SavedFile | null {
+    const open = draftsOf(this.lab).get<OpenFile>('open file');
+    const file = open && savedFile(open.id);
+    return file && { ...file, ran: open!.ran };
+  }
+
+  /** The files that were deleted in this tab and can be restored, the latest first. */
+  get deletedFiles(): readonly SavedFile[] {
+    return draftsOf(this.lab).get('deleted files') ?? [];
   }
 
   get document(): EditorDocument {
@@ -138,7 +164,7 @@ export class Editor {
 
   showFile({ id, fileName, text, ran }: SavedFile): void {
     if (id === this.document.id && text === this.document.text) return;
-    this.show({ id, fileName, text, ran, place: isOnlyInMemory(id) ? 'memory' : 'storage' });
+    this.show({ id, fileName, text, ran, place: placeOf(id) });
   }
 
   /** Shows the code of a link or a file. `title` is the protocol's name, if the code has run. */
@@ -160,7 +186,7 @@ export class Editor {
 
   setSuite(suite: Suite | null): void {
     const before = this.store.getState().suite;
-    const isSame = suite?.documentId === before?.documentId && suite?.title === before?.title;
+    const isSame = suite?.appliesTo === before?.appliesTo && suite?.title === before?.title;
     if (!isSame) this.cancel('tests');
     this.store.setState(isSame ? { suite } : { suite, tests: null });
   }
@@ -171,14 +197,35 @@ export class Editor {
 
   /** Records that this version of the document is about to be on screen. */
   markRun(source: string): void {
-    if (this.document.id === null) this.update({ ran: source });
+    if (this.document.id === null || this.document.place === 'deleted') this.update({ ran: source });
     else if (this.document.ran !== source) this.save({ ran: source });
+  }
+
+  /** Saves the document under this name. Returns false if another file has it. An empty name changes nothing. */
+  rename(typed: string): boolean {
+    const name = typed.trim();
+    const fileName = /\.m?[jt]s$/i.test(name) ? name : `${name}.ts`;
+    if (name === '' || fileName === this.document.fileName) return true;
+    if (isNameTaken(fileName, this.document.id)) return false;
+    this.save({ fileName });
+    return true;
   }
 
   /** The text stays in the editor, so that an edit saves it again. */
   delete(): void {
-    if (this.document.id !== null) deleteFile(this.document.id);
-    this.update({ id: null, place: 'deleted' });
+    const file = this.document.id === null ? null : savedFile(this.document.id);
+    if (file === null) return;
+    draftsOf(this.lab).set('deleted files', [file, ...this.deletedFiles].slice(0, MAX_DELETED_FILES));
+    deleteFile(file.id);
+  }
+
+  /** Saves one of `deletedFiles` again, as a copy if its id is in use. */
+  restore(file: SavedFile): SavedFile {
+    const others = this.deletedFiles.filter((other) => other !== file);
+    draftsOf(this.lab).set('deleted files', others);
+    const restored = this.add(file, savedFile(file.id) === null ? file.id : newFileId(file));
+    this.followFile();
+    return restored;
   }
 
   fail(source: string, error: unknown): void {
@@ -200,19 +247,45 @@ export class Editor {
     this.jobs.get(job)?.abort();
   }
 
-  /** Saves a copy of a file under a new id. */
-  keepCopy(file: SavedFile): void {
-    saveFile({ ...file, id: newFileId() }, !this.lab.store.getState().embedded);
+  /** Continues in a copy that belongs to "Build Raft yourself", for code that is not recognised as one. */
+  copyToTrack(): void {
+    this.update({ id: newFileId({ ...this.document, id: TRACK_DOCUMENT }) });
+    this.save({});
+    this.showTab('task');
   }
 
-  private save(change: Partial<Pick<EditorDocument, 'text' | 'ran'>>): void {
-    const id = this.document.id ?? newFileId();
+  private add(file: SavedFile, id: string): SavedFile {
+    const added = { ...file, id, fileName: freeName(file.fileName) };
+    saveFile(added, this.lab.store.getState().embedded);
+    return added;
+  }
+
+  private save(change: Partial<Pick<EditorDocument, 'fileName' | 'text' | 'ran'>>): void {
+    const id = this.document.id ?? newFileId(this.document);
     const stored = savedFile(id);
-    // Another tab has saved this file, and this one has not heard of it.
-    if (stored !== null && stored.text !== this.document.text) this.keepCopy(stored);
-    const { fileName, text, ran } = { ...this.document, ...change };
-    const isStored = saveFile({ id, fileName, text, ran, savedAt: Date.now() }, !this.lab.store.getState().embedded);
-    this.update({ id, text, ran, place: isStored ? 'storage' : 'memory' });
+    const { text, ran, fileName: wanted } = { ...this.document, ...change };
+    const fileName = stored === null ? freeName(wanted) : (change.fileName ?? stored.fileName);
+    this.isSaving = true;
+    // The document has replaced this text, or another tab has saved it and this one has not heard of it.
+    if (stored !== null && stored.text !== this.document.text) this.add(stored, newFileId(stored));
+    saveFile({ id, fileName, text, ran, savedAt: Date.now() }, this.lab.store.getState().embedded);
+    this.isSaving = false;
+    this.update({ id, fileName, text, ran, place: placeOf(id) });
+  }
+
+  private rememberFile(): void {
+    const { id, ran } = this.document;
+    if (id !== null) draftsOf(this.lab).set('open file', { id, ran } satisfies OpenFile);
+  }
+
+  /** Shows the open file as it is now stored. */
+  private followFile(): void {
+    const { id } = this.document;
+    if (id === null || this.isSaving) return;
+    const file = savedFile(id);
+    this.update(
+      file === null ? { place: 'deleted' } : { fileName: file.fileName, text: file.text, place: placeOf(id) },
+    );
   }
 
   private update(change: Partial<EditorDocument>): void {
@@ -227,12 +300,14 @@ export class Editor {
     this.cancel('run');
     this.store.setState({ isRunning: false });
     if (source === null) return;
-    const files = savedFiles();
+    const files = [this.lastFile ?? [], savedFiles()].flat();
     const file = files.find(({ text, ran }) => text === source || ran === source);
     if (file === undefined) return this.showSource(source, plugin.strings[language].name);
     this.showFile(file);
     this.update({ ran: source });
   }
 }
+
+const placeOf = (id: string): EditorDocument['place'] => (isOnlyInMemory(id) ? 'memory' : 'storage');
 
 export const editorOf = cachedPerObject((lab: Lab) => new Editor(lab));

@@ -5,8 +5,9 @@ import { appStrings } from '#app/strings/en.ts';
 import { exampleSource, type ExampleId } from '#hosts/own/examples.ts';
 import { ownCode } from '#model/own-name.ts';
 import { presetNamed } from '#model/scenario-preset.ts';
+import { isTrackFile } from './track-file.ts';
 import { editorOf, type EditorTab } from './editor.ts';
-import { savedFile, savedFiles, type SavedFile } from './saved-files.ts';
+import { newFileId, savedFile, savedFiles, type SavedFile } from './saved-files.ts';
 import { loadTrusted, trustIn } from './trust.ts';
 
 const FIRST_EXAMPLE: ExampleId = 'broadcast';
@@ -20,7 +21,7 @@ export async function openOwnCode(lab: Lab): Promise<boolean> {
     editorOf(lab).reveal('code');
     return true;
   }
-  const [latest] = savedFiles();
+  const latest = editorOf(lab).lastFile ?? savedFiles()[0];
   if (latest !== undefined) return openSavedFile(lab, latest);
   const isOpened = await openExample(lab, FIRST_EXAMPLE);
   if (isOpened) editorOf(lab).reveal('code');
@@ -30,7 +31,7 @@ export async function openOwnCode(lab: Lab): Promise<boolean> {
 /** Gives the editor something to show without changing the run, for a link that opens the drawer. */
 export async function fillEmptyEditor(lab: Lab): Promise<void> {
   const editor = editorOf(lab);
-  const [latest] = savedFiles();
+  const latest = editor.lastFile ?? savedFiles()[0];
   const text = latest === undefined ? await exampleSource(FIRST_EXAMPLE) : '';
   if (editor.document.key !== 0) return;
   if (latest !== undefined) editor.showFile(latest);
@@ -45,6 +46,12 @@ export async function openExample(lab: Lab, id: ExampleId, scenarioId?: string):
   editor.show({ id: null, fileName: `${id}.ts`, text, ran: null, place: 'example' });
   editor.store.setState({ tab: 'code', isLarge: false });
   return start(lab, text, scenarioId);
+}
+
+/** Saves and starts a new file. Like `consensus-lab new`, it begins as a copy of the first example. */
+export async function createFile(lab: Lab): Promise<boolean> {
+  const initial = await fetchOrReport(lab, exampleSource(FIRST_EXAMPLE));
+  return initial !== null && openDocument(lab, { id: newFileId(), fileName: 'protocol.ts', initial });
 }
 
 /** Runs the version that ran last, because later edits may be unfinished. */
@@ -81,10 +88,16 @@ export function openDocument(lab: Lab, { id, fileName, initial, replace, tab = '
   return start(lab, initial);
 }
 
-/** Shows a file that the user dropped or chose. It does not run until the user presses Run. */
+/**
+ * Shows a file that the user dropped or chose. It does not run until the user presses Run. A file of "Build Raft
+ * yourself" is saved at once, so that the steps continue with it.
+ */
 export function openCodeFile(lab: Lab, fileName: string, text: string): void {
   const editor = editorOf(lab);
-  editor.show({ id: null, fileName, text, ran: null, place: 'elsewhere' });
+  const document = { id: null, fileName, text, ran: null, place: 'elsewhere' } as const;
+  const saved = savedFiles().find((file) => file.text === text);
+  editor.show({ ...document, ...saved });
+  if (saved !== undefined || isTrackFile(document)) editor.edit(text);
   editor.reveal('code');
   lab.closePage();
 }

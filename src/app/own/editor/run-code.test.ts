@@ -16,8 +16,8 @@ import { goTo, settled } from '#testing/idle-lab.ts';
 import { ownFile } from '#testing/own-files.ts';
 import { editorOf } from './editor.ts';
 import { handlersAt } from './handlers-run.ts';
-import { openDocument, openExample, openOwnCode } from './open.ts';
-import { savedFiles } from './saved-files.ts';
+import { createFile, openDocument, openExample, openOwnCode } from './open.ts';
+import { savedFiles, saveFile } from './saved-files.ts';
 import { followServedFile } from './served-file.ts';
 import { openFailure, runTests } from './tests.ts';
 
@@ -155,6 +155,27 @@ test('a reload finds the saved file that the run’s code came from', async () =
   expect(editorOf(lab).document).toMatchObject({ id: editorOf(first).document.id, text: 'unfinished' });
 });
 
+test('a reload shows the saved file, even if another tab has run a newer version of it', async () => {
+  const first = await labAt(200);
+  const { id, fileName } = editorOf(first).document;
+  const link = `#${(await linkTo(first)).fragment}`;
+  saveFile({ id: id!, fileName, text: 'newer', ran: 'newer', savedAt: Date.now() }, false);
+  const { lab, plugins } = await openTab();
+  await openFragment(lab, plugins, link);
+  expect(editorOf(lab).document).toMatchObject({ id, fileName, text: 'newer', place: 'storage' });
+});
+
+test('New file saves a file of its own each time', async () => {
+  const { lab } = await openTab();
+  await createFile(lab);
+  await createFile(lab);
+  expect(
+    savedFiles()
+      .map(({ fileName }) => fileName)
+      .toSorted(),
+  ).toEqual(['protocol-2.ts', 'protocol.ts']);
+});
+
 test('an example, and starting a named document again, keep the earlier text', async () => {
   const { lab } = await openTab();
   const document = { id: 'course', fileName: 'course.ts', initial: counterSource() };
@@ -178,7 +199,7 @@ test('a failed test opens at its violation, and Run then repeats it with the cor
   const editor = editorOf(lab);
   const onDone = vi.fn();
   const tests = { Quiet: { plan: '' }, Busy: { plan: '10ms request c1>n1 put x 1\n20ms request c2>n1 put x 1' } };
-  editor.setSuite({ documentId: editor.document.id!, title: 'Suite', tests, onDone });
+  editor.setSuite({ appliesTo: () => true, title: 'Suite', tests, onDone });
   await runTests(editor);
   const { source, results, messages, status } = editor.store.getState().tests!;
   expect([status, messages, onDone.mock.calls]).toEqual(['done', [null, expect.stringMatching(/^Small/)], [[results]]]);

@@ -3,10 +3,11 @@
  * never overwrite each other. A file that cannot be stored stays in memory, and the browser warns before the page closes.
  */
 import * as v from 'valibot';
+import { json, Stored } from '#app/screen/stored.ts';
+import { warnBeforeLeaving } from '#app/screen/unsaved.ts';
+import { isTrackFile, TRACK_DOCUMENT } from './track-file.ts';
 
-const PREFIX = 'consensus-lab.file.';
-
-const Stored = v.object({
+const Content = v.object({
   fileName: v.string(),
   text: v.string(),
   /** The version of the text that last ran. */
@@ -15,78 +16,61 @@ const Stored = v.object({
   savedAt: v.number(),
 });
 
-export type SavedFile = Readonly<v.InferOutput<typeof Stored>> & { readonly id: string };
+export type SavedFile = Readonly<v.InferOutput<typeof Content>> & { readonly id: string };
 
-const inMemory = new Map<string, SavedFile>();
+const FORMAT = json(v.parser(Content));
+const onDevice = new Stored('file.', FORMAT);
+const ofEmbeddedLab = new Stored('file.', FORMAT, 'memory');
 
 export function savedFile(id: string): SavedFile | null {
-  try {
-    return inMemory.get(id) ?? { ...v.parse(Stored, JSON.parse(localStorage.getItem(PREFIX + id) ?? '')), id };
-  } catch {
-    return null;
-  }
+  const content = ofEmbeddedLab.get(id) ?? onDevice.get(id);
+  return content && { ...content, id };
 }
 
 /** Returns all files, the most recently saved first. */
 export function savedFiles(): readonly SavedFile[] {
-  const ids = new Set([...inMemory.keys(), ...storedIds()]);
+  const ids = new Set([...ofEmbeddedLab.ids(), ...onDevice.ids()]);
   return [...ids].flatMap((id) => savedFile(id) ?? []).toSorted((a, b) => b.savedAt - a.savedAt);
 }
 
-function storedIds(): readonly string[] {
-  try {
-    const keys = Array.from({ length: localStorage.length }, (_, index) => localStorage.key(index) ?? '');
-    return keys.filter((key) => key.startsWith(PREFIX)).map((key) => key.slice(PREFIX.length));
-  } catch {
-    return [];
-  }
+export function saveFile({ id, ...content }: SavedFile, embedded: boolean): void {
+  (embedded ? ofEmbeddedLab : onDevice).set(content, id);
+  warnBeforeLeaving(id, isOnlyInMemory(id));
 }
 
-/** Returns false if the file is only in memory, because the storage is full, blocked or not to be used. */
-export function saveFile(file: SavedFile, usesStorage: boolean): boolean {
-  const { id, ...stored } = file;
-  inMemory.set(id, file);
-  try {
-    if (usesStorage) {
-      localStorage.setItem(PREFIX + id, JSON.stringify(stored));
-      inMemory.delete(id);
-    }
-  } catch {
-    /* The file stays in memory. */
-  }
-  updateWarning();
-  return !inMemory.has(id);
-}
-
+/** True if the storage is full, blocked or not to be used. */
 export function isOnlyInMemory(id: string): boolean {
-  return inMemory.has(id);
+  return ofEmbeddedLab.get(id) !== null || !onDevice.isSaved(id);
 }
 
 export function deleteFile(id: string): void {
-  inMemory.delete(id);
-  updateWarning();
-  try {
-    localStorage.removeItem(PREFIX + id);
-  } catch {
-    /* Blocked storage holds no file. */
-  }
+  ofEmbeddedLab.set(null, id);
+  onDevice.set(null, id);
+  warnBeforeLeaving(id, false);
 }
 
-export function newFileId(): string {
-  return crypto.getRandomValues(new Uint32Array(2)).join('-');
+/** Returns an id for a new file, or for a copy of `original`. */
+export function newFileId(original?: Pick<SavedFile, 'text'> & { readonly id: string | null }): string {
+  const random = crypto.getRandomValues(new Uint32Array(2)).join('-');
+  return original !== undefined && isTrackFile(original) ? `${TRACK_DOCUMENT}-${random}` : random;
 }
 
-/** Calls `listener` with each file that another tab saves. */
-export function onSavedInOtherTab(listener: (file: SavedFile) => void): void {
-  addEventListener('storage', ({ key }) => {
-    const file = key?.startsWith(PREFIX) === true ? savedFile(key.slice(PREFIX.length)) : null;
-    if (file !== null && !inMemory.has(file.id)) listener(file);
-  });
+/** Calls `listener` when a file may have been saved or deleted, in this tab or in another. */
+export function onFilesChanged(listener: () => void): void {
+  onDevice.subscribe(listener);
 }
 
-const warn = (event: Event): void => event.preventDefault();
+export function isNameTaken(fileName: string, exceptId?: string | null): boolean {
+  return savedFiles().some((file) => file.fileName === fileName && file.id !== exceptId);
+}
 
-function updateWarning(): void {
-  if (inMemory.size > 0) addEventListener('beforeunload', warn);
-  else removeEventListener('beforeunload', warn);
+/** The name without the number that `freeName` adds. */
+export const withoutNumber = (fileName: string): string => fileName.replace(/-\d{1,3}(?=\.\w+$)/, '');
+
+/** Returns the name itself if no other file has it, or else one such as `broadcast-2.ts`. */
+export function freeName(fileName: string, exceptId?: string): string {
+  let name = fileName;
+  for (let number = 2; isNameTaken(name, exceptId); number++)
+    name = withoutNumber(fileName).replace(/(\.\w+)?$/, `-${number}$1`);
+  return name;
 }

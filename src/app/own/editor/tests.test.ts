@@ -47,7 +47,7 @@ test('the reason why a suite’s test cannot be run is translated', async () => 
   const editor = await editorWith('');
   editor.edit(withPlan('1s crash n1'));
   editor.store.setState({
-    suite: { documentId: editor.document.id!, title: 'Suite', tests: { First: { random: 1 } } },
+    suite: { appliesTo: () => true, title: 'Suite', tests: { First: { random: 1 } } },
   });
   await runTests(editor);
   expect(editor.store.getState().tests?.messages[0]).toMatch(/^⟦This test cannot be run, because ⟦graded tests need/);

@@ -18,7 +18,7 @@ export { warningsOf };
 
 /** Returns the tests that replace the open document's own ones, if there are any. */
 export function suiteOf({ suite, document }: ReturnType<Editor['store']['getState']>): Suite | null {
-  return suite?.documentId === document.id ? suite : null;
+  return suite?.appliesTo(document) === true ? suite : null;
 }
 
 export async function runTests(editor: Editor): Promise<void> {

@@ -1,7 +1,7 @@
 /** The side drawer for the user's own protocol. On a phone, it is a sheet above the bar. */
 import { useStore } from 'zustand';
 import { editorOf } from '#app/own/editor/editor.ts';
-import { TRACK_DOCUMENT } from '#app/learn/track/track.ts';
+import { isTrackFile } from '#app/own/editor/track-file.ts';
 import { trackStrings } from '#ui/pages/course/track/strings/en.ts';
 import { shellStrings } from '#ui/root/strings/en.ts';
 import { CodeDrawer } from '#ui/run/editor/CodeDrawer.tsx';
@@ -29,7 +29,7 @@ const TRACK_TASK = {
 
 export function EditorDrawer() {
   const runKeys = shownKey(useStrings(shellStrings), '$mod+Enter');
-  const isTrack = useStore(editorOf(useLab()).store, ({ document }) => document.id === TRACK_DOCUMENT);
+  const isTrack = useStore(editorOf(useLab()).store, ({ document }) => isTrackFile(document));
   const title = useStrings(trackStrings).tab;
   return (
     <div className={styles.editor}>

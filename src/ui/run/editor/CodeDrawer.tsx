@@ -6,7 +6,7 @@ import { useStore } from 'zustand';
 import { editorOf, type Editor, type EditorTab } from '#app/own/editor/editor.ts';
 import { fillEmptyEditor, openSavedFile } from '#app/own/editor/open.ts';
 import { prepareToRun, runCode } from '#app/own/editor/run-code.ts';
-import { savedFile, savedFiles } from '#app/own/editor/saved-files.ts';
+import { savedFile, savedFiles, withoutNumber } from '#app/own/editor/saved-files.ts';
 import { editorStrings } from '#app/own/editor/strings/en.ts';
 import { spaceAfter } from '#base/prose.ts';
 import { ownCode } from '#model/own-name.ts';
@@ -109,6 +109,7 @@ function Tools({ editor, runKeys }: { readonly editor: Editor; readonly runKeys:
         {strings.places[place]}
       </span>
       {(place === 'example' || place === 'elsewhere') && <EditedVersion editor={editor} />}
+      {place === 'deleted' && <UndoDelete editor={editor} />}
       <button
         type="button"
         className={`${controls.primary} ${styles.action}`}
@@ -128,7 +129,7 @@ function Tools({ editor, runKeys }: { readonly editor: Editor; readonly runKeys:
 function EditedVersion({ editor }: { readonly editor: Editor }) {
   const { edited } = useStrings(editorStrings);
   const fileName = useStore(editor.store, ({ document }) => document.fileName);
-  const file = savedFiles().find((other) => other.fileName === fileName);
+  const file = savedFiles().find((other) => withoutNumber(other.fileName) === fileName);
   if (file === undefined) return null;
   return (
     <button
@@ -137,6 +138,21 @@ function EditedVersion({ editor }: { readonly editor: Editor }) {
       onClick={() => void openSavedFile(editor.lab, savedFile(file.id) ?? file)}
     >
       {edited}
+    </button>
+  );
+}
+
+/** A file that another tab has deleted is restored from the text on screen. */
+function UndoDelete({ editor }: { readonly editor: Editor }) {
+  const { undoDelete } = useStrings(editorStrings);
+  const undo = (): void => {
+    const file = editor.deletedFiles.find(({ id }) => id === editor.document.id);
+    if (file?.text === editor.document.text) editor.restore(file);
+    else editor.edit(editor.document.text);
+  };
+  return (
+    <button type="button" className={`${controls.link} ${styles.edited}`} onClick={undo}>
+      {undoDelete}
     </button>
   );
 }

@@ -54,9 +54,10 @@ export function CodePane({ editor, problem }: { readonly editor: Editor; readonl
   }, [editor, key]);
 
   const language = useLabState((state) => state.language);
+  const fileName = useStore(editor.store, ({ document }) => document.fileName);
   useEffect(() => {
-    translateEditor(view.current!, editorStrings[language].codeOf(editor.document.fileName), language);
-  }, [editor, key, language]);
+    translateEditor(view.current!, editorStrings[language].codeOf(fileName), language);
+  }, [fileName, key, language]);
 
   // The line's number is only known to be right for the text that failed.
   const line = useStore(editor.store, ({ document }) => (problem?.source === document.text ? problem.line : null));
