@@ -26,13 +26,16 @@ export function exerciseButtons(lab: Lab, player: ExercisePlayer, strings: Strin
   if (part === 'result')
     return [goal === '' ? share : ['task', ArrowRight, strings.toTask, () => player.restart('task')]];
   if (part !== 'task') return [];
-  if ((changed ?? obstacle) !== null) return [startOver];
+  if (changed !== null) return [startOver];
+  const handIn = challenge === null ? [share] : [];
+  // The answer to the question counts even if the goal is out of reach.
+  if (obstacle !== null) return [startOver, ...handIn];
   const wait: TaskButton = ['wait', Hourglass, strings.wait(WAIT_MS), () => waitBriefly(lab)];
   if (reached === null)
     return [
       ...(controllerOf(lab).isConcluded ? [wait] : []),
       ...helpButtons(lab, player, strings),
-      ...(challenge === null ? [share] : []),
+      ...handIn,
       startOver,
     ];
   const next =
