@@ -98,8 +98,10 @@ test('a pasted file runs with a fault that was added by clicking, and the addres
   await page.getByRole('textbox', { name: /^Start of the fault/ }).fill('1');
   await button(page, 'Add').click();
   await expect(page.getByRole('list', { name: 'Events on the time axis' })).toContainText('Crash s1');
-  const linked = () => decodeLoadTest(plugins, page.url().replace(/^.*\?/, ''));
-  await expect.poll(linked).toMatchObject({ setup: { plan: '1s crash s1\n6s restart s1' } });
+  await expect(page).toHaveURL(/#\/load\?file=own$/);
+  const draft = () => page.evaluate(() => sessionStorage.getItem('consensus-lab.draft.test of a file')!);
+  const kept = async () => decodeLoadTest(plugins, JSON.parse(await draft()));
+  await expect.poll(kept).toMatchObject({ setup: { plan: '1s crash s1\n6s restart s1' } });
   const measured = (await page.locator('[data-checksum]').getAttribute('data-checksum'))!;
   await page.reload();
   await expectMeasured(page, measured);

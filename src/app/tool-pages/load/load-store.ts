@@ -1,5 +1,6 @@
 /** The state of the load test page and of the store's page. There is one per browser tab, because the test is stored in the address. */
 import { createStore } from 'zustand/vanilla';
+import { markPrivate } from '#app/site/address/private-settings.ts';
 import { loadPageOf, STORE, type LoadPageName } from './load-address.ts';
 import type { PluginSource } from '#model/plugin.ts';
 import type { Sentence } from '#model/sentence.ts';
@@ -31,6 +32,8 @@ export interface LoadState extends LoadView {
   readonly measured: { readonly test: LoadTest; readonly runs: readonly ShownRun[] } | null;
   /** The query that describes `measured`. `queryOf` adds which runs are shown. */
   readonly query: string;
+  /** True if `query` has the servers of a pasted file. */
+  readonly isQueryPrivate: boolean;
   readonly linkProblem: Sentence | null;
 }
 
@@ -41,6 +44,7 @@ export const loadPage = createStore<LoadState>(() => ({
   selected: null,
   overlay: false,
   query: '',
+  isQueryPrivate: false,
   linkProblem: null,
 }));
 
@@ -50,8 +54,11 @@ let revision = 0;
 /** Shows a test in the form, and measures it if it is valid. `query` is its address, if that is known. */
 export function runTest(test: LoadTest, query?: string): void {
   const mine = ++revision;
+  const isQueryPrivate = test.isFromFile === true;
+  if (isQueryPrivate) markPrivate(test.setup.settings);
   const specs = specsOf(test);
-  if ('field' in specs) return loadPage.setState({ test, problem: specs, linkProblem: null, ...(query && { query }) });
+  if ('field' in specs)
+    return loadPage.setState({ test, problem: specs, linkProblem: null, ...(query && { query, isQueryPrivate }) });
   const runs = specs.map((spec, index) => ({
     variant: test.variants[index - 1]?.name ?? null,
     spec,
@@ -63,10 +70,14 @@ export function runTest(test: LoadTest, query?: string): void {
     problem: null,
     linkProblem: null,
     measured: { test, runs },
-    ...(query === undefined ? { selected: selectionAmong(runs, before) } : { query, ...decodeView(query) }),
+    ...(query === undefined
+      ? { selected: selectionAmong(runs, before) }
+      : { query, isQueryPrivate, ...decodeView(query) }),
   }));
   if (query === undefined)
-    void fullQuery().then((encoded) => (mine === revision ? loadPage.setState({ query: encoded }) : undefined));
+    void fullQuery().then((encoded) =>
+      mine === revision ? loadPage.setState({ query: encoded, isQueryPrivate }) : undefined,
+    );
 }
 
 /** Keeps the selected variant, unless it is gone or a change of the main run has no effect on it. */
@@ -95,7 +106,7 @@ export function fullQuery(): Promise<string> {
   return encodeLoadTest(test.plugin, runs[0]!.spec, test);
 }
 
-/** The query of the page's address. */
+/** The query that describes the test and the runs that are shown. */
 export const queryOf = (state: LoadState): string => withView(state.query, state);
 
 export const pageOfTest = ({ plugin }: LoadTest): LoadPageName => loadPageOf(plugin.protocol.name);
@@ -108,13 +119,22 @@ export async function openQuery(
   sources: readonly PluginSource[],
   query: string,
   page: LoadPageName = 'load',
+  isFromFile = false,
 ): Promise<void> {
   const { test: shown } = loadPage.getState();
   const known = queryOf(loadPage.getState());
   const current = shown !== null && pageOfTest(shown) === page ? shown : null;
   if (current !== null && (query === known || query === '')) return;
   if (shown !== null) left.set(pageOfTest(shown), shown);
-  if (current === null) loadPage.setState({ test: null, measured: null, problem: null, linkProblem: null, query: '' });
+  if (current === null)
+    loadPage.setState({
+      test: null,
+      measured: null,
+      problem: null,
+      linkProblem: null,
+      query: '',
+      isQueryPrivate: false,
+    });
   if (query === '' && left.has(page)) return openTest(left.get(page)!);
   const mine = ++revision;
   const subject = page === STORE ? STORE : null;
@@ -123,7 +143,7 @@ export async function openQuery(
   const test = await decodeLoadTest(sources, query, subject);
   const fallback = 'plugin' in test || current !== null ? null : await decodeLoadTest(sources, '', subject);
   if (mine !== revision) return;
-  if ('plugin' in test) return openTest(test, query);
+  if ('plugin' in test) return openTest(isFromFile ? { ...test, isFromFile } : test, query);
   if (fallback !== null && 'plugin' in fallback) runTest(fallback, '');
   loadPage.setState({ linkProblem: test });
 }

@@ -11,7 +11,7 @@ export function NotModelled() {
   const strings = useStrings(configStrings);
   const applied = useStore(configDraftOf(useLab()), (draft) => draft.applied);
   const isShown = applied !== null && applied.notModelled.length > 0;
-  useLocalContent(isShown ? 'warnings' : null);
+  useLocalContent(isShown ? 'warnings' : 'servers');
   if (!isShown) return null;
   return (
     <details className={styles.reminder}>

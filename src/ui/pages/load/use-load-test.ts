@@ -2,7 +2,8 @@ import { useEffect } from 'react';
 import { useStore } from 'zustand';
 import type { LoadPageName } from '#app/tool-pages/load/load-address.ts';
 import type { Lab } from '#app/lab.ts';
-import { loadPage, openQuery, openTest, pageOfTest, queryOf, type LoadState } from '#app/tool-pages/load/load-store.ts';
+import { addressQueryOf, keepTest, openAddressQuery } from '#app/tool-pages/load/kept-test.ts';
+import { loadPage, openTest, pageOfTest, queryOf, type LoadState } from '#app/tool-pages/load/load-store.ts';
 import { testOfExperiment } from '#app/tool-pages/load/load-test.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { plugins } from '#ui/shared/loading/plugins.ts';
@@ -15,10 +16,17 @@ import { useLab } from '#ui/shared/use-lab.ts';
 export function useLoadTest(name: LoadPageName, query: string): LoadState {
   const lab = useLab();
   const state = useStore(loadPage);
+  useEffect(() => keepTest(lab), [lab]);
+  useEffect(() => {
+    // The form's fields take effect when the focus leaves them.
+    const finishTyping = (): void => (document.activeElement as HTMLElement | null)?.blur();
+    addEventListener('pagehide', finishTyping);
+    return () => removeEventListener('pagehide', finishTyping);
+  }, []);
   useEffect(() => {
     const write = (): void => {
       const { test, linkProblem } = loadPage.getState();
-      const wanted = queryOf(loadPage.getState());
+      const wanted = addressQueryOf(loadPage.getState());
       const { page: open, dialog } = lab.store.getState();
       if (open?.type !== name || test === null || linkProblem !== null) return;
       const next = { type: pageOfTest(test), query: wanted };
@@ -28,7 +36,7 @@ export function useLoadTest(name: LoadPageName, query: string): LoadState {
         history.replaceState(null, '', `#/${next.type}${wanted && `?${wanted}`}`);
       lab.screen.store.setState({ page: next, dialog: dialog === open ? next : dialog });
     };
-    void openQuery(plugins(), query, name).then(() => query === '' && write());
+    void openAddressQuery(lab, plugins(), query, name).then(() => query === '' && write());
     return loadPage.subscribe((now, before) => queryOf(now) !== queryOf(before) && write());
   }, [lab, name, query]);
   return state.test === null || pageOfTest(state.test) === name ? state : { ...state, test: null, measured: null };

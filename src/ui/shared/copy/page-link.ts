@@ -19,8 +19,11 @@ export function usePageLink(createFragment: CreateFragment | null): void {
   }, [lab, createFragment]);
 }
 
-/** `input` is the user's files, text or code. `warnings` are those about a file whose settings the link does have. */
-export type LocalContent = 'input' | 'warnings';
+/**
+ * `input` is the user's files, text or code. With `servers`, the link has a file's servers but not the file, and with
+ * `warnings` it also lacks the warnings about that file.
+ */
+export type LocalContent = 'input' | 'servers' | 'warnings';
 
 const localContents = new WeakMap<Lab, LocalContent>();
 

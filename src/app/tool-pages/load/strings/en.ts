@@ -18,6 +18,8 @@ const en = {
     detail:
       'You are looking at one second of a load test. Go back to the charts to change settings or to compare variants.',
   },
+  fileNotHere:
+    'it leaves out the servers of a pasted file, which stay in the tab where it was pasted. Use Copy link in that tab, or paste the file here',
   tooLongForFile: {
     title: 'This second cannot be saved as a file',
     detail: (events: number) =>

@@ -6,8 +6,9 @@ const en = {
   notCopied: 'Link not copied',
   without: {
     input: 'This link does not contain your own files or text, so send them as well.',
+    servers: 'This link has the names and addresses of your file’s servers, but not the file itself.',
     warnings:
-      'This link has your file’s settings, but not the warning that some directives are not modelled. Send the file as well.',
+      'This link has the names and addresses of your file’s servers, but not the warning that some directives are not modelled. Send the file as well.',
   },
   manually: 'The browser did not allow copying. Copy the selected text yourself.',
   thisComputer:

@@ -17,6 +17,8 @@ export const table = translate<typeof loadTestStrings>('loadTest', {
     title: '此操作需要完整的运行',
     detail: '你正在查看压测中的某一秒。要修改设置或对比变体，请返回图表。',
   },
+  fileNotHere:
+    '其中不含所粘贴文件的服务器，它们只保留在粘贴该文件的标签页中。请在那个标签页中使用“复制链接”，或在此粘贴该文件',
   tooLongForFile: {
     title: '这一秒无法保存为文件',
     detail: (events) =>

@@ -8,7 +8,8 @@ export const table = translate<typeof copyStrings>('copy', {
   notCopied: '链接未复制',
   without: {
     input: '此链接不包含你自己的文件或文本，请同时发送它们。',
-    warnings: '此链接包含文件中的设置，但不包含部分指令未建模的警告。请同时发送该文件。',
+    servers: '此链接包含文件中各服务器的名称和地址，但不包含文件本身。',
+    warnings: '此链接包含文件中各服务器的名称和地址，但不包含部分指令未建模的警告。请同时发送该文件。',
   },
   manually: '浏览器不允许复制。请手动复制选中的文本。',
   thisComputer: '此链接指向你自己的电脑。其他人需要先打开自己的实验室，再把链接粘贴到页面上才能查看。',
