@@ -85,10 +85,11 @@ test.describe('with reduced motion', () => {
         }
       };
       await pressThrough([PROBLEM, 'Each ring', 'Two votes', 'A client', 'A majority', 'Only now', 'Now crash']);
+      expect(page.url()).not.toContain('#');
       await stage.getByRole('button', { name: /n3.*leader/ }).click();
       await crash(page).click();
       await expect(caption(page)).toContainText('n3 is down');
-      expect(page.url()).not.toContain('#');
+      await expect(page).toHaveURL(/#s=/);
       await pressThrough(['n1 times out', 'n1 leads term 2', 'That is consensus']);
       await expect(button(page, 'Partition')).toBeVisible();
       await button(page, 'Compare the protocols').click();

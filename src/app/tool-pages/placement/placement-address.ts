@@ -1,10 +1,11 @@
 /**
- * Syncs the plan with the URL while the placement tool is open. The URL is written when the plan is idle, and read when
+ * Syncs the plan with the URL while the placement tool is open. The URL is written when the plan changes, and read when
  * a link is pasted. The user's own keys stay out of the URL, which browsers record and sync. They are kept in the state
  * of its history entry, which survives a reload.
  */
 import type { Language } from '#model/language.ts';
 import { explain, detailed } from '#app/share/strings/strings.ts';
+import { delayOfEdit } from '#app/site/address/pace.ts';
 import { newMembers, rosterOf } from '#placement/lab/plan.ts';
 import type { LoadError } from '#app/share/strings/load-error.ts';
 import { PLACEMENT_ADDRESS } from './example-address.ts';
@@ -14,8 +15,6 @@ import { decodePlan, encodePlan, type LinkedPlan } from './plan-link.ts';
 import { applyChanges, currentDraft, openPlan, placement, type OwnKeys } from './placement-store.ts';
 import { enterExercise } from './typed-exercise.ts';
 
-/** How long the plan must be idle before the URL is written, in real ms. Browsers throttle frequent updates. */
-const PACE_MS = 400;
 /** Saved links have no slash. */
 const OWN_ADDRESS = /^#\/?placement\/?(?:\?(.*))?$/s;
 
@@ -65,7 +64,7 @@ export function followPlacement(language: Language): () => void {
   };
   const soon = (): void => {
     if (timer !== null) clearTimeout(timer);
-    timer = setTimeout(() => void write(), PACE_MS);
+    timer = setTimeout(() => void write(), delayOfEdit());
   };
   const read = async (): Promise<void> => {
     const query = OWN_ADDRESS.exec(location.hash)?.[1];

@@ -2,6 +2,7 @@
 import { useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import type { LoadError } from '#app/share/strings/load-error.ts';
+import { delayOfEdit } from '#app/site/address/pace.ts';
 import { replacePageQuery } from '#app/site/address/page-query.ts';
 import { exploration, isUntouched } from '#app/tool-pages/explore/explore.ts';
 import { decodeSearch, encodeSearch, type LinkedSearch } from '#app/tool-pages/explore/search-link.ts';
@@ -10,9 +11,6 @@ import { plugins } from '#ui/shared/loading/plugins.ts';
 import { useLab } from '#ui/shared/use-lab.ts';
 
 export const SEARCH_PAGE = { name: 'search', path: 'tools/violations' } as const;
-
-/** Browsers limit how often an address may change, so typing has to pause for this long. */
-const PAUSE_MS = 400;
 
 /** Returns the search that the address last opened, or why it could not. A bad address stays until the form changes. */
 export function useSearchAddress(query: string): LinkedSearch | LoadError | null {
@@ -45,7 +43,7 @@ export function useSearchAddress(query: string): LinkedSearch | LoadError | null
       setOpened((last) => (last !== null && 'kind' in last ? null : last));
       replacePageQuery(lab, SEARCH_PAGE, next);
     };
-    const timer = setTimeout(() => void write(), PAUSE_MS);
+    const timer = setTimeout(() => void write(), delayOfEdit());
     return () => {
       isWanted = false;
       clearTimeout(timer);
