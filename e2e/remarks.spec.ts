@@ -20,6 +20,9 @@ test('an author writes about two runs, reloads, and reads the result', async ({ 
   await expect(page.getByRole('menu')).toHaveCount(0);
   await expect(fieldOf(page)).toBeFocused();
   await page.keyboard.type('First Raft.');
+  await lab.goOn();
+  await expect(fieldOf(page)).toHaveValue('');
+  await expect(fieldOf(page)).toBeFocused();
   await page.evaluate(() => void (location.hash = '#/paxos/choosing-a-value'));
   await button(page, 'Add this as run 2').click();
   await expect(fieldOf(page)).toBeFocused();
@@ -27,7 +30,7 @@ test('an author writes about two runs, reloads, and reads the result', async ({ 
   await page.waitForFunction(() => history.state?.remarks?.index === 1);
   await page.reload();
   await expect(fieldOf(page)).toHaveValue('Then Paxos.');
-  await bandOf(page).getByRole('button', { name: 'Title and runs…' }).click();
+  await bandOf(page).getByRole('button', { name: 'Title and remarks…' }).click();
   await page.getByRole('textbox', { name: 'Title' }).fill('Two protocols');
   await button(page, 'Remove: Run 1 of 2: Raft').click();
   await page.getByRole('dialog').getByRole('button', { name: 'Undo' }).click();

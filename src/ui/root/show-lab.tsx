@@ -24,6 +24,8 @@ import { beginOnPage, routes } from './routes.ts';
 
 /** A replay that takes longer than this shows its progress. */
 const LONG_REPLAY_MS = 200;
+/** A handout waits longer, because its first run would be seen without its title and remarks. */
+const LONG_HANDOUT_REPLAY_MS = 3_000;
 /** How long the first picture waits for the parts of the screen. Any that are later appear when they arrive. */
 const MAX_WAIT_FOR_PARTS_MS = 1_000;
 /** How long the start of the workers gives way to other work, such as an early press. */
@@ -61,7 +63,7 @@ export async function showLab(
   // A page, a question, an error and the progress of a long replay do not wait for the run.
   void waitUntil(lab.store, ({ dialog, problem }) => dialog !== null || problem !== null).then(render);
   void waitUntil(lab.store, isReplaying)
-    .then(() => sleep(LONG_REPLAY_MS))
+    .then(() => sleep(/[#&]r=/.test(hash) ? LONG_HANDOUT_REPLAY_MS : LONG_REPLAY_MS))
     .then(() => isReplaying(lab.store.getState()) && render());
   const isOpened = await openFirstRun(lab, plugins);
   if (!embedded) await resumeRemarks(lab, plugins);

@@ -28,9 +28,11 @@ export function RemarkField({ run }: { readonly run: HandoutRun }) {
   const text = useControl(() => remarkOnScreen(lab));
   const canWrite = useControl(() => canWriteHere(lab));
   const toCheck = useControl(() => run.remarks.filter((one) => one.needsCheck && isAt(lab, one, placeOnScreen(lab))));
+  const invitation = useControl(({ showsConclusion }) => (showsConclusion ? band.lastPlaceholder : band.placeholder));
   const field = useRef<HTMLTextAreaElement>(null);
   const wantsFocus = useStore(fieldWantsFocus);
   useEffect(() => (wantsFocus ? focusAfterPopups(field.current!) : undefined), [wantsFocus]);
+  useEffect(() => keepFocusWhileStepping(field.current!), []);
   // A single round plays on to its end, which is the moment that the field is for.
   const holdStill = (): void => {
     if (controller.isPlaying) controller.togglePlay();
@@ -44,7 +46,7 @@ export function RemarkField({ run }: { readonly run: HandoutRun }) {
       <textarea
         ref={field}
         aria-label={band.yours}
-        placeholder={canWrite ? band.placeholder : band.full(REMARK_LIMITS.remarks)}
+        placeholder={canWrite ? invitation : band.full(REMARK_LIMITS.remarks)}
         readOnly={!canWrite}
         dir="auto"
         rows={1}
@@ -79,6 +81,16 @@ function focusAfterPopups(field: HTMLElement): () => void {
   };
   focus();
   return () => cancelAnimationFrame(frame);
+}
+
+/** After a click on Next round, letters would otherwise be shortcuts. A phone's keyboard closes, to show the round. */
+function keepFocusWhileStepping(field: HTMLElement): () => void {
+  const keep = (event: MouseEvent): void => {
+    const isStep = event.target instanceof Element && event.target.closest('[data-next]') !== null;
+    if (isStep && document.activeElement === field && matchMedia('(pointer: fine)').matches) event.preventDefault();
+  };
+  document.addEventListener('mousedown', keep);
+  return () => document.removeEventListener('mousedown', keep);
 }
 
 /** Enter and Escape go to Next round, and Shift+Enter starts a new line. */
