@@ -6,8 +6,8 @@ import type { Call, Model } from './model.ts';
 export class Machine {
   /** The kind of each call. Calls of one kind have the same argument and result. */
   readonly kinds: readonly number[];
-  /** The total length of the stored states as text, which approximates their memory. */
-  characters = 0;
+  /** The total length of the stored states as text. */
+  private characters = 0;
   private readonly model: Model;
   private readonly calls: Call[] = [];
   private readonly merged: (state: Plain) => Plain;
@@ -35,7 +35,12 @@ export class Machine {
   }
 
   state(id: number): Plain {
-    return this.states[id]!;
+    return this.model.encoding?.decode(this.states[id]!) ?? this.states[id]!;
+  }
+
+  /** An estimate of the memory that the states hold. */
+  get bytes(): number {
+    return 4 * this.characters + (this.model.encoding?.bytes() ?? 0);
   }
 
   /** The states that a call of this kind can lead to. The list is empty if the call cannot take effect here. */

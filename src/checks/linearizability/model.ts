@@ -44,6 +44,8 @@ export interface Model {
   replay?(initial: Plain): Replay;
   /** An equivalent model that makes the linearizability search of these operations cheaper. */
   specialize?(operations: readonly Operation[]): Model;
+  /** Set by such a model if its states only stand for the object's. `bytes` is the memory that they refer to. */
+  readonly encoding?: { decode(state: Plain): Plain; bytes(): number };
   /**
    * For models whose updates commute: whether the update brings the state closer to what the read returned. A first, cheaper
    * search places operations of unknown outcome only where they do.

@@ -146,7 +146,7 @@ export class Search {
 
   /** An estimate of the memory that the search holds, in bytes. */
   get bytes(): number {
-    return 4 * this.machine.characters + 16 * this.listed;
+    return this.machine.bytes + 16 * this.listed;
   }
 
   /** The order that was found, as indices of operations. */

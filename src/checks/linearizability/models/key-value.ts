@@ -6,7 +6,7 @@ import { firstIndex } from '#base/binary-search.ts';
 import { addTo } from '#base/maps.ts';
 import { IMPOSSIBLE, sameValue, type Call, type LostCalls, type Model } from '#checks/linearizability/model.ts';
 import type { Plain } from '#model/protocol.ts';
-import { compareAndSet, mergeUnknown, pair } from './registers.ts';
+import { compareAndSet, mergeUnknown, pair, unreadWrites } from './registers.ts';
 
 /** The state is the key's value, or null if the key is missing. */
 export const keyValue: Model = {
@@ -36,6 +36,7 @@ export const keyValue: Model = {
   },
   merge: mergeUnread,
   lost: lostTexts,
+  needless: unreadWrites,
 };
 
 function isGet(f: string): boolean {

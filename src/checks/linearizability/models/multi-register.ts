@@ -1,9 +1,10 @@
 /** Several registers, read and written by atomic transactions such as `[[read x 1] [write y 2]]`. */
 import { stringOrJson } from '#base/value-text.ts';
 import { isMap } from '#checks/histories/event.ts';
-import { IMPOSSIBLE, sameValue, type Model } from '#checks/linearizability/model.ts';
+import { IMPOSSIBLE, sameValue, type Call, type Model } from '#checks/linearizability/model.ts';
 import type { Plain } from '#model/protocol.ts';
 import { replayStore } from './store-replay.ts';
+import { withSharedStates } from './store-search.ts';
 
 type Registers = { readonly [register: string]: Plain };
 
@@ -33,12 +34,8 @@ function createModel(about: Pick<Model, 'name' | 'checkedAs'>, given?: Registers
       }
       return [Object.fromEntries(registers)];
     },
-    replay: (initial) =>
-      replayStore(
-        initial,
-        (state, call) => model.step(state, call),
-        ({ asked }) => parts(asked).map(([, register]) => stringOrJson(register)),
-      ),
+    replay: (initial) => replayStore(initial, (state, call) => model.step(state, call), keysOf),
+    specialize: (operations) => withSharedStates(model, keysOf, operations),
   };
   return model;
 }
@@ -52,6 +49,10 @@ type Part = readonly [f: Plain, register: Plain, value: Plain];
 
 function parts(list: Plain): readonly Part[] {
   return Array.isArray(list) ? (list as readonly Part[]) : [];
+}
+
+function keysOf({ asked }: Call): readonly string[] {
+  return parts(asked).map(([, register]) => stringOrJson(register));
 }
 
 function isRead(f: Plain): boolean {

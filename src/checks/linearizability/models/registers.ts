@@ -1,6 +1,13 @@
 /** Registers with read, write and compare-and-set `[expected, next]`. A failed compare-and-set is ignored. */
 import { canonical } from '#base/fingerprint.ts';
-import { IMPOSSIBLE, sameValue, type Call, type LostCalls, type Model } from '#checks/linearizability/model.ts';
+import {
+  IMPOSSIBLE,
+  sameValue,
+  valueKey,
+  type Call,
+  type LostCalls,
+  type Model,
+} from '#checks/linearizability/model.ts';
 import type { Plain } from '#model/protocol.ts';
 
 export const register: Model = {
@@ -15,6 +22,7 @@ export const register: Model = {
   },
   merge: mergeUnseen,
   lost: lostValues,
+  needless: unreadWrites,
 };
 
 export const casRegister: Model = {
@@ -85,6 +93,23 @@ export function mergeUnknown(known: (state: Plain) => boolean): (state: Plain) =
     other ??= state;
     return other;
   };
+}
+
+/**
+ * Indeterminate writes of values that nothing reads can only keep other values from being read. They matter only to
+ * operations that depend on a value without naming it. The first one is kept, because it leads to a possible state.
+ */
+export function unreadWrites(calls: readonly Call[]): ReadonlySet<number> {
+  const isWrite = ({ f }: Call): boolean => f === 'write' || f === 'put';
+  const namesValue = ({ f, outcome, answered }: Call): boolean =>
+    f === 'read' || f === 'get' || (f === 'cas' && outcome !== 'fail' && answered !== false);
+  const isLostWrite = (call: Call): boolean => isWrite(call) && call.outcome === 'unknown';
+  if (!calls.some(isLostWrite) || !calls.every((call) => isWrite(call) || namesValue(call))) return new Set();
+  const values = calls.filter(namesValue).map((call) => (call.f === 'cas' ? pair(call)[0] : call.answered));
+  // In a store, nil and the empty string are the same.
+  const seen = new Set([null, '', ...values].map(valueKey));
+  const unread = [...calls.keys()].filter((at) => isLostWrite(calls[at]!) && !seen.has(valueKey(calls[at]!.asked)));
+  return new Set(unread.slice(1));
 }
 
 /** An overwritten value cannot be read again unless another operation writes it. */

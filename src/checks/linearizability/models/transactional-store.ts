@@ -7,6 +7,7 @@ import { IMPOSSIBLE, sameValue, type Call, type Model } from '#checks/linearizab
 import type { Plain } from '#model/protocol.ts';
 import { keyValue } from './key-value.ts';
 import { replayStore } from './store-replay.ts';
+import { withSharedStates } from './store-search.ts';
 
 type Store = { readonly [key: string]: Plain };
 type Part = readonly [f: Plain, key: Plain, value?: Plain];
@@ -19,6 +20,9 @@ export const transactionalStore: Model = {
   reads: ({ f, asked }) => f === 'get' || f === 'read' || (f === 'txn' && partsOf(asked).every(([one]) => one === 'r')),
   touches: keysOf,
   replay: (initial) => replayStore(initial, (state, call) => transactionalStore.step(state, call), keysOf),
+  specialize(operations) {
+    return withSharedStates(this, keysOf, operations);
+  },
   step(state, call) {
     const store = state as Store;
     if (call.f === 'txn') return executed(store, call);

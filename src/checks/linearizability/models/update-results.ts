@@ -20,7 +20,7 @@ export const MODELS_WITH_RESULTS: readonly string[] = [
 /** Returns a model that also checks the results of the operations named in `updates`. */
 export function withUpdateResults(model: Model, updates: ReadonlySet<string>, returned: ReturnedValue): Model {
   // These would treat states as equal, or give a verdict, without looking at the results.
-  const { merge: _, invariants: __, ...rest } = model;
+  const { merge: _, invariants: __, needless: ___, ...rest } = model;
   return {
     ...rest,
     updatesObserve: true,

@@ -1,0 +1,56 @@
+import { expect, test } from 'vitest';
+import { checkText } from '#testing/histories.ts';
+import { readHistory } from '#checks/histories/read.ts';
+import { check } from './check.ts';
+import type { Model } from './model.ts';
+import { modelNamed } from './models/models.ts';
+
+const times = (count: number, line: (index: number) => string): string =>
+  Array.from({ length: count }, (_, index) => line(index)).join('');
+
+/** Transaction `key` copies the key before it, while another client reads that one. */
+function copyKey(key: number, seen = 1): string {
+  const [copy, read] = [(value: string) => `[[:r ${key} ${value}] [:w ${key + 1} 1]]`, `[[:r ${key} ${seen}]]`];
+  const lines = [`0 :invoke :txn ${copy('nil')}`, `1 :invoke :txn [[:r ${key} nil]]`, `0 :ok :txn ${copy('1')}`];
+  return `${lines.join('\n')}\n1 :ok :txn ${read}\n`;
+}
+
+test.for(['multi-register', 'transactional-store'])(
+  '%s: a step of the search sees only its own keys, and the wrong operation gets the whole state',
+  { tags: 'slow' },
+  (name) => {
+    const start = '0 :invoke :txn [[:w 0 1]]\n0 :ok :txn [[:w 0 1]]\n';
+    const { events } = readHistory(start + times(300, (key) => copyKey(key)) + copyKey(300, 7));
+    const model = modelNamed(name)!;
+    const { step } = model;
+    let mostKeys = 0;
+    const counted: Model['step'] = (state, call) => {
+      mostKeys = Math.max(mostKeys, Object.keys(state as object).length);
+      return step(state, call);
+    };
+    Object.assign(model, { step: counted });
+    const { verdict, firstBad } = check(events, model);
+    Object.assign(model, { step });
+    const state = Object.fromEntries(Array.from({ length: 302 }, (_, key) => [key, 1]));
+    expect([verdict, firstBad]).toEqual([false, { operation: 602, states: [state] }]);
+    expect(mostKeys).toBe(1);
+  },
+);
+
+const lostWrite = (process: number, value: number): string =>
+  `${process} :invoke :write ${value}\n${process} :info :write ${value}\n`;
+const done = (f: string, asked: number | string, answered = asked): string =>
+  `0 :invoke :${f} ${asked}\n0 :ok :${f} ${answered}\n`;
+
+test('writes that timed out and were never read do not multiply the search', () => {
+  const rounds = times(60, (i) => lostWrite(i + 1, 1_000 + i) + done('write', i) + done('read', 'nil', i));
+  const { verdict, firstBad, steps } = checkText(rounds + done('read', 'nil', 0)).checkResult;
+  expect([verdict, firstBad]).toMatchObject([false, { operation: 180 }]);
+  expect(steps).toBeLessThan(6_000);
+});
+
+test('such writes still explain a result that does not name their value', () => {
+  const mismatch = done('write', 1) + '0 :invoke :cas [1 2]\n0 :fail :cas [1 2]\n';
+  const text = lostWrite(1, 8) + lostWrite(2, 9) + mismatch + mismatch + done('write', 1) + done('read', 'nil', 1);
+  expect(checkText(text, { model: 'cas-register-strict' }).summary).toBe('cas-register-strict true');
+});
