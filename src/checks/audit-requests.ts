@@ -2,7 +2,9 @@
  * Checks what an `audit` line expects of a client's request. It is all that a replay needs of the audit, because the
  * repairs and requests are in the run's script.
  */
+import { countWhile } from '#base/binary-search.ts';
 import { canonical } from '#base/fingerprint.ts';
+import { append, at, replace, sequence, type Sequence } from '#base/sequence.ts';
 import type { Expectation } from '#model/choice.ts';
 import type { LoadClaims } from '#model/load.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
@@ -23,6 +25,15 @@ export interface AuditRequest {
   readonly reply?: { readonly isOk: boolean; readonly result: Plain; readonly from: NodeId | null };
 }
 
+export interface AuditRequests {
+  /** In the order of their events. */
+  readonly all: Sequence<AuditRequest>;
+  /** The positions of those that have no reply yet. */
+  readonly open: readonly number[];
+}
+
+export const NO_REQUESTS: AuditRequests = { all: sequence(), open: [] };
+
 /** `other` is the server through which the request that `matches` names was sent. With `agrees`, only the servers are set. */
 export type AuditFailure = Pick<AuditRequest, 'client' | 'server' | 'command'> & {
   readonly check: Expectation['check'];
@@ -32,7 +43,7 @@ export type AuditFailure = Pick<AuditRequest, 'client' | 'server' | 'command'> &
 };
 
 interface Checked {
-  readonly audit?: readonly AuditRequest[];
+  readonly audit?: AuditRequests;
   readonly violated: readonly { readonly property: string; readonly seq: number; readonly params: Params }[];
 }
 
@@ -40,12 +51,12 @@ interface Checked {
 export function checkAudit<T extends Checked>(
   plugin: ProtocolPlugin,
   state: T,
-  known: readonly AuditRequest[] | undefined,
+  known: AuditRequests | undefined,
   moment: Moment,
 ): T {
   const { choice, world } = moment;
   if (known === undefined && choice?.type !== 'audit') return state;
-  const audit = recordRequests(known ?? [], moment);
+  const audit = recordRequests(known ?? NO_REQUESTS, moment);
   const expects = choice?.type === 'audit' ? (choice.expects ?? null) : null;
   const params =
     expects?.check === 'agrees' ? compareCopies(plugin, world) : expects && checkExpectation(audit, expects);
@@ -62,24 +73,34 @@ export function compareCopies({ copies }: ProtocolPlugin, world: World): Params 
   return null;
 }
 
-export function recordRequests(known: readonly AuditRequest[], moment: Moment): readonly AuditRequest[] {
+export function recordRequests(known: AuditRequests, moment: Moment): AuditRequests {
   const { choice, effects, node, packet, world } = moment;
-  let requests = known;
+  let { all, open } = known;
   if (choice?.type === 'request' && choice.to !== undefined) {
     const { node: client, to: server, command } = choice;
-    requests = [...requests, { seq: world.seq, client, server, command, op: null }];
+    open = [...open, all.length];
+    all = append(all, { seq: world.seq, client, server, command, op: null });
   }
   for (const given of effects) {
     const effect = asOperation(given);
     if (effect.type === 'invoke') {
-      const index = requests.findIndex(({ client, op }) => client === node && op === null);
-      if (index >= 0) requests = requests.with(index, { ...requests[index]!, op: effect.op });
+      const index = open.find((one) => at(all, one)!.client === node && at(all, one)!.op === null);
+      if (index !== undefined) all = replace(all, index, { ...at(all, index)!, op: effect.op });
     }
     if (effect.type !== 'reply') continue;
     const reply = { isOk: effect.outcome === 'ok', result: effect.result, from: packet?.from ?? null };
-    requests = requests.map((request) => (request.op === effect.op ? { ...request, reply } : request));
+    for (const index of open)
+      if (at(all, index)!.op === effect.op) all = replace(all, index, { ...at(all, index)!, reply });
   }
-  return requests;
+  // A request stays open to the end of the step, because a load generator's claim comes before its actual reply.
+  return all === known.all ? known : { all, open: open.filter((index) => at(all, index)!.reply === undefined) };
+}
+
+/** The request that a client was given in this event. */
+export function requestAt({ all }: AuditRequests, event: number): AuditRequest | undefined {
+  const index = countWhile(all.length, (one) => at(all, one)!.seq < event);
+  const request = at(all, index);
+  return request?.seq === event ? request : undefined;
 }
 
 /** A load generator whose requests carry no data records them only as claims. */
@@ -93,18 +114,15 @@ function asOperation(effect: Effect<unknown, unknown>): Effect<unknown, unknown>
 }
 
 /** Returns the details of the failure, or null if the expectation is met or names no request. */
-export function checkExpectation(
-  requests: readonly AuditRequest[],
-  { event, check, value }: Expectation,
-): AuditFailure | null {
-  const request = requests.find(({ seq }) => seq === event);
+export function checkExpectation(requests: AuditRequests, { event, check, value }: Expectation): AuditFailure | null {
+  const request = requestAt(requests, event);
   if (request === undefined) return null;
   const { client, server, command, reply } = request;
   const failure = { check, client, server, command };
   if (reply?.isOk !== true) return { ...failure, check: 'succeeds' };
   if (check === 'succeeds') return null;
   if (check === 'stays') return reply.from === server ? null : failure;
-  const other = check === 'matches' ? requests.find(({ seq }) => seq === value) : undefined;
+  const other = check === 'matches' && typeof value === 'number' ? requestAt(requests, value) : undefined;
   const expected = (check === 'matches' ? other?.reply?.result : value) ?? null;
   const { result } = reply;
   return canonical(result) === canonical(expected)

@@ -1,5 +1,5 @@
 /** The requests that an audit makes, and what it expects of them. */
-import { checkExpectation, type AuditRequest } from '#checks/audit-requests.ts';
+import { checkExpectation, type AuditRequests } from '#checks/audit-requests.ts';
 import type { AuditPlan } from '#model/audit.ts';
 import type { Expectation } from '#model/choice.ts';
 import type { NodeId } from '#model/protocol.ts';
@@ -21,7 +21,7 @@ export function successOf({ isOwnCopy }: Probe, event: number): Expectation {
 
 /** Every request must succeed, and then meet its further expectation, if it has one. */
 export function firstUnmet(
-  requests: readonly AuditRequest[],
+  requests: AuditRequests,
   probes: readonly Probe[],
   events: readonly number[],
   further: (probe: Probe, event: number) => Expectation | null,

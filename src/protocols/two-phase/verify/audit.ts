@@ -6,6 +6,7 @@ import { parsePlan } from '#model/text.ts';
 import type { Planned } from '#model/trace.ts';
 import { leavesMajority } from '#protocols/shared/client/verify/audit.ts';
 import { timesLongest } from '#protocols/shared/kit/verify/audit.ts';
+import { operationsOnKey } from '#protocols/shared/kit/verify/operations-by-key.ts';
 import { keysAcross, ownerOf } from '#protocols/shared/transactions/node/placement.ts';
 import { transactionAudit } from '#protocols/shared/transactions/verify/audit.ts';
 import { heuristicIn, isHeuristic } from '#protocols/two-phase/node/operator.ts';
@@ -13,10 +14,14 @@ import { acceptorsIn, coordinatorsIn, participantsIn } from '#protocols/two-phas
 
 export function twoPhaseAudit(run: AuditedRun): AuditPlan {
   const { env } = run;
+  let guesses: readonly Guess[] | undefined;
   return {
     ...transactionAudit(run),
     correctResult: (key, result) =>
-      transactionAudit({ ...run, operations: operationsOn(run, key) }).correctResult!(key, result),
+      transactionAudit({ ...run, operations: operationsOn(run, key, (guesses ??= guessesIn(run))) }).correctResult!(
+        key,
+        result,
+      ),
     drill: { risks: 'HeuristicDamage', plan: (rng) => heuristicDrill(rng, run) },
     patience:
       timesLongest(run, 10, 'voteTimeout', 'prepareTimeout', 'lockTimeout', 'decisionTimeout', 'resendAfter') + 5_000,
@@ -31,8 +36,10 @@ export function twoPhaseAudit(run: AuditedRun): AuditPlan {
   };
 }
 
-/** The outcome of a transaction counts as unknown if the key's owner may have been given the opposite heuristic decision. */
-function operationsOn({ env, operations, actions, began }: AuditedRun, key: string): readonly Operation[] {
+type Guess = ReturnType<typeof guessesIn>[number];
+
+/** The heuristic decisions that operators have asked for. */
+function guessesIn({ operations, actions, began }: AuditedRun) {
   const direct = actions.flatMap((action) => {
     if (action.type !== 'request') return [];
     const command = heuristicIn(action.command);
@@ -43,8 +50,13 @@ function operationsOn({ env, operations, actions, began }: AuditedRun, key: stri
       ? { ...command, until: returned?.outcome === 'ok' ? returned.seq : Infinity }
       : [],
   );
-  const guesses = [...direct, ...requested].filter(({ node }) => node === ownerOf(key, participantsIn(env)));
-  return operations.map((operation) => {
+  return [...direct, ...requested];
+}
+
+/** The outcome of a transaction counts as unknown if the key's owner may have been given the opposite heuristic decision. */
+function operationsOn({ env, operations }: AuditedRun, key: string, all: readonly Guess[]): readonly Operation[] {
+  const guesses = all.filter(({ node }) => node === ownerOf(key, participantsIn(env)));
+  return operationsOnKey(operations, key).map((operation) => {
     const { op, invoked, returned } = operation;
     const opposite = returned?.outcome === 'ok' ? 'abort' : 'commit';
     const mayDiffer = guesses.some(

@@ -5,6 +5,7 @@ import type { NodeId } from '#model/protocol.ts';
 import { isKeyValue } from '#protocols/shared/client/node/key-value.ts';
 import { clientsNeverRetry, countRequests, timesLongest } from '#protocols/shared/kit/verify/audit.ts';
 import { correctText, possibleEndings, type Write } from '#protocols/shared/kit/verify/final-values.ts';
+import { operationsOnKey } from '#protocols/shared/kit/verify/operations-by-key.ts';
 
 /** The kinds of writes that the other stages of an audit do not use. */
 export const OTHER_WRITES: readonly string[] = ['delete x', 'append x a', 'cas x a b'];
@@ -16,9 +17,9 @@ export function keyValueAudit(
 ): Pick<AuditPlan, 'read' | 'write' | 'correctResult'> {
   const mayRepeat = hasDuplicates && env.config['sessions'] === false;
   const writesOf = (key: string) =>
-    operations.flatMap((operation): Write<string | null>[] => {
+    operationsOnKey(operations, key).flatMap((operation): Write<string | null>[] => {
       const { command, returned } = operation;
-      if (!isKeyValue(command) || command.op === 'get' || command.key !== key) return [];
+      if (!isKeyValue(command) || command.op === 'get') return [];
       const hadNoEffect = returned?.outcome === 'fail' || (command.op === 'cas' && returned?.result === false);
       if (hadNoEffect && !mayRepeat) return [];
       const value = command.op === 'cas' ? command.new : command.op === 'delete' ? null : command.value;

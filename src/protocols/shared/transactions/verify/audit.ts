@@ -2,6 +2,7 @@
 import type { AuditedRun, AuditPlan } from '#model/audit.ts';
 import type { Plain } from '#model/protocol.ts';
 import { possibleEndings, possibleSums, type Ending, type Write } from '#protocols/shared/kit/verify/final-values.ts';
+import { operationsOnKey } from '#protocols/shared/kit/verify/operations-by-key.ts';
 import { isTransaction, type Reads } from '#protocols/shared/transactions/node/operations.ts';
 
 /** A put has a text, and an add has an amount. */
@@ -12,7 +13,7 @@ export function transactionAudit({
   hasInitialDisks,
 }: AuditedRun): Pick<AuditPlan, 'read' | 'write' | 'correctResult'> {
   const writesOf = (key: string) =>
-    operations.flatMap((operation) => {
+    operationsOnKey(operations, key).flatMap((operation) => {
       const { command, returned } = operation;
       if (!isTransaction(command) || returned?.outcome === 'fail') return [];
       return command.ops.flatMap((one): Write<Value>[] => {
