@@ -2,6 +2,7 @@
  * Proves from the clients' history that a read is stale: before it began, a client had written or read a value that is
  * newer than every write which could have produced its result. Writes that overlap have no known order, and prove nothing.
  */
+import { cachedPerObject } from '#base/maps.ts';
 import { items } from '#base/sequence.ts';
 import type { Access, AccessesOf } from '#model/accesses.ts';
 import type { OpId, Plain } from '#model/protocol.ts';
@@ -47,6 +48,9 @@ export class StaleReads {
   private readonly accessesOf: AccessesOf;
   private readonly startsEmpty: boolean;
   private readonly spans = new WeakMap<Operation, readonly Span[]>();
+  private readonly updatesIn = cachedPerObject((chunk: readonly Operation[]) =>
+    chunk.flatMap((operation) => this.spansOf(operation)).filter(({ access }) => access.kind !== 'read'),
+  );
 
   /** Unless the store starts empty, any value may be a key's first. */
   constructor(accessesOf: AccessesOf, startsEmpty: boolean) {
@@ -59,7 +63,7 @@ export class StaleReads {
     const isOwn = (operation: Operation): boolean => operation.op === op;
     const own = history.operations.chunks.findLast((chunk) => chunk.some(isOwn))?.find(isOwn);
     for (const read of own === undefined ? [] : this.spansOf(own)) {
-      if (valuesRead(read).length === 0) continue;
+      if (valuesRead(read).length === 0 || this.isLatest(history, read)) continue;
       const onKey: Span[] = [];
       for (const operation of items(history.operations))
         for (const span of this.spansOf(operation))
@@ -68,6 +72,16 @@ export class StaleReads {
       if (stale !== null) return stale;
     }
     return null;
+  }
+
+  /** Most reads return what the last update of their key has left, which needs no look at the rest of the history. */
+  private isLatest({ operations: { chunks } }: History, read: Span): boolean {
+    const isOnKey = ({ access }: Span): boolean => access.key === read.access.key || access.key === null;
+    for (let index = chunks.length - 1; index >= 0; index--) {
+      const last = this.updatesIn(chunks[index]!).findLast(isOnKey);
+      if (last !== undefined) return valuesRead(read).some((value) => mayLeave(last, value));
+    }
+    return true;
   }
 
   private spansOf(operation: Operation): readonly Span[] {
