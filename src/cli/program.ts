@@ -1,4 +1,6 @@
 /** Connects the commands to files, stdout and stderr. */
+import { setMemoryGuard } from '#base/memory-guard.ts';
+import { requireMemory } from '#library/memory.ts';
 import { closeSync, fstatSync, openSync, readdirSync, readFileSync, readSync, realpathSync, statSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { join, resolve } from 'node:path';
@@ -114,6 +116,7 @@ function createEnvironment(isCheckout: boolean): Environment {
 
 /** Runs the command in `process.argv`, and sets the exit code. */
 export async function runProgram({ isCheckout }: { readonly isCheckout: boolean }): Promise<void> {
+  setMemoryGuard(requireMemory);
   enableWatchdog(cli.own.stuck, EXIT.broken);
   process.exitCode = await lab(process.argv.slice(2), createEnvironment(isCheckout));
 }

@@ -10,6 +10,7 @@ import { isRuledOut } from '#checks/transactions/consistency-models.ts';
 import { sentenceIn, type Sentence } from '#model/sentence.ts';
 import { BadInput } from './bad-input.ts';
 import { LANGUAGE, readText, strings } from './input.ts';
+import { isHeapNearlyFull } from './memory.ts';
 import { findingsOf } from './transactions.ts';
 import type { CheckDetails, JudgeOptions, JudgeResult, TransactionFindings } from './types.ts';
 
@@ -23,7 +24,10 @@ export function checkText(text: unknown, { format, budget, key, ignore, ...rest 
   return readText(() => {
     const read = readHistory(text, format);
     const question = { ...rest, key: key?.toString(), ignore: ignore?.toString() };
-    const outcome = runToEnd(answering(read, question, budget === undefined ? {} : { configurations: budget }));
+    let isFull = false;
+    const mustStop = (): boolean => (isFull ||= isHeapNearlyFull());
+    const limits = { mustStop, ...(budget !== undefined && { configurations: budget }) };
+    const outcome = runToEnd(answering(read, question, limits));
     const { history, choice: checker, checkResult, transactions, coverage } = outcome;
     const { verdict } = checkResult;
     const findings = transactions === null ? null : findingsOf(transactions, history);

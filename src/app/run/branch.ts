@@ -4,6 +4,7 @@
  * only up to the state's `length`.
  */
 import { countWhile } from '#base/binary-search.ts';
+import { guardMemory } from '#base/memory-guard.ts';
 import { appendChecked } from '#checks/goals/checked-run.ts';
 import { initialCheckState, type CheckState } from '#checks/properties.ts';
 import { NO_HISTORY, type History } from '#checks/history.ts';
@@ -104,6 +105,7 @@ export function cutAfter(branch: Branch, seq: number): Branch {
  * weaker than linearizability are checked separately (see `checkers/guarantee.ts`).
  */
 export function extend(branch: Branch, moment: Moment): boolean {
+  guardMemory();
   const { moments, writes, costs, plugin, scenario } = branch;
   const last = moments.length - 1;
   const was = moments[last]!.world;

@@ -2,6 +2,7 @@
  * Replays a shared run as far as its script allows, reports why if it stops early, and checks that it matches the
  * original.
  */
+import { guardMemory } from '#base/memory-guard.ts';
 import { play } from '#kernel/replay.ts';
 import { refusal } from '#kernel/permits.ts';
 import { clockScheduler, type Scheduler } from '#kernel/schedule.ts';
@@ -81,6 +82,7 @@ export function replayWithMoments(
   for (;;) {
     const next = run.next();
     if (next.done === true) return { ...next.value, moments };
+    guardMemory();
     moments.push(next.value);
   }
 }

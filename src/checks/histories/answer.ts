@@ -105,7 +105,7 @@ function* checkingNilReads(
   { choice, checkResult, coverage }: Pick<Attempt, 'choice' | 'checkResult' | 'coverage'>,
 ): Generator<number, HistoryVerdict> {
   if (checkResult.verdict !== true || !skipsNilReads(coverage)) return true;
-  if (options.isOutOfTime?.() === true) return 'unknown';
+  if (options.mustStop?.() === true) return 'unknown';
   const model = choice.model!.checkedAs;
   const stricter = yield* attempting(read, { ...question, model }, { ...options, verdictOnly: true });
   return stricter.checkResult.verdict;
@@ -162,7 +162,7 @@ function trialOf(read: History, question: Question, options: CheckOptions, steps
   const verdictOnly = read.pageResult === undefined;
   const limits = { ...options, allKeys: false, verdictOnly, configurations: Math.min(configurations, share) };
   return function* (change) {
-    if (options.isOutOfTime?.() === true) return { verdict: 'unknown', isSettled: false };
+    if (options.mustStop?.() === true) return { verdict: 'unknown', isSettled: false };
     try {
       const work = attempting(read, { ...question, ...change }, limits);
       for (let next = work.next(); ; next = work.next()) {

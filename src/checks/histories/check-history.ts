@@ -49,7 +49,7 @@ export function* checkingHistory(
     yield checkResult.steps;
     return { checkResult, transactions: null, coverage: modelCoverage(history, choice) };
   }
-  const work = checkingTransactions(events, choice.workload, choice.consistency, choice.initial, options.isOutOfTime);
+  const work = checkingTransactions(events, choice.workload, choice.consistency, choice.initial, options.mustStop);
   let next = work.next();
   for (; next.done !== true; next = work.next()) yield 0;
   const { verdict, transactions } = next.value;

@@ -26,7 +26,7 @@ const appends = times(600, (key) => serial(`txn [[:append ${key} 1]]`, `txn [[:r
 /** Checks with a clock that runs out after `allowed` pauses. */
 function checkFor(allowed: number, text: string, question: Question = {}) {
   let pauses = 0;
-  const work = answering(readHistory(text), question, { isOutOfTime: () => pauses >= allowed });
+  const work = answering(readHistory(text), question, { mustStop: () => pauses >= allowed });
   let next = work.next();
   for (; next.done !== true; next = work.next()) pauses += 1;
   return { pauses, ...next.value.checkResult };

@@ -5,12 +5,14 @@
  * no line numbers. Integers too large for a double stay text, because rounding would make different values equal.
  */
 import { canonical } from '#base/fingerprint.ts';
+import { guardMemory } from '#base/memory-guard.ts';
 import { getOwn } from '#base/own.ts';
 import { stringOrJson } from '#base/value-text.ts';
 import type { Plain } from '#model/protocol.ts';
 import { historyError } from './strings/strings.ts';
 
 const DEEPEST = 500;
+const VALUES_PER_GUARD = 1_024;
 const CLOSER: { readonly [opener: string]: string } = { '[': ']', '(': ')', '{': '}' };
 const ESCAPES: { readonly [letter: string]: string } = {
   n: '\n',
@@ -31,6 +33,7 @@ export class ValueReader {
   private readonly json: boolean;
   private readonly firstLine: number;
   private at = 0;
+  private count = 0;
   private depth = 0;
   /** True while reading an operation's data, where `:a` differs from `"a"` and 1.0 differs from 1. */
   private isData = false;
@@ -92,6 +95,7 @@ export class ValueReader {
 
   /** Reads one required value. `within` is the offset of the innermost open bracket. */
   value(within: number | null = null): Plain {
+    if (this.count++ % VALUES_PER_GUARD === 0) guardMemory();
     this.depth += 1;
     if (this.depth > DEEPEST) throw historyError(this.line(), (strings) => strings.deep(DEEPEST));
     const value = this.next(within);

@@ -33,7 +33,7 @@ export function* checkingFor(
   let lacksFinalRead = consistency === 'convergent' && operations.length === 0;
   for (const places of partitions(model, operations)) {
     yield 0;
-    if (options.isOutOfTime?.() === true) {
+    if (options.mustStop?.() === true) {
       isDecided = false;
       break;
     }

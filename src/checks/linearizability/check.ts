@@ -21,7 +21,7 @@ export interface CheckOptions {
   /** The number of configurations after which the result is 'unknown'. */
   readonly configurations?: number;
   /** Asked between slices. Once it returns true, the check ends with what it has found so far. */
-  readonly isOutOfTime?: () => boolean;
+  readonly mustStop?: () => boolean;
   /** After one key has failed, also decide the others, as far as that is cheap. */
   readonly allKeys?: boolean;
   /** Does not look for the first wrong operation, which takes several more searches. */
@@ -46,8 +46,7 @@ export function* checking(
   yield 0;
   const budget: Budget = { steps: 0, limit: options.configurations ?? DEFAULT_CONFIGURATIONS };
   const found: Found = { verdict: 'unknown', order: null, firstBad: null };
-  for (const _ of until(options.isOutOfTime, checkInSteps(model, operations, budget, options, found)))
-    yield budget.steps;
+  for (const _ of until(options.mustStop, checkInSteps(model, operations, budget, options, found))) yield budget.steps;
   return { operations: operations.map(checkedOperation), ...found, steps: budget.steps };
 }
 

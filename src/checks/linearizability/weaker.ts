@@ -45,7 +45,7 @@ export function* checkingConsistency(
     const decide = directChecker(model, operations);
     let decided = 0;
     for (; decided < parts.length && 'order' in (decide(parts[decided]!) ?? {}); decided++) {
-      if (options.isOutOfTime?.() === true) return 'unknown';
+      if (options.mustStop?.() === true) return 'unknown';
       yield 0;
     }
     if (decided === parts.length) return true;
@@ -54,7 +54,7 @@ export function* checkingConsistency(
   const work = checkInSteps(new ObjectOperations(model, operations, parts), parts, consistency, remaining);
   for (let next = work.next(); ; next = work.next()) {
     if (next.done === true) return next.value ?? 'unknown';
-    if (options.isOutOfTime?.() === true) return 'unknown';
+    if (options.mustStop?.() === true) return 'unknown';
     yield limit - remaining.left;
   }
 }

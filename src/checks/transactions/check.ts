@@ -40,7 +40,7 @@ export interface TransactionCheckResult extends RuledOut {
 
 /**
  * Yields periodically. `initial` is the value of every register before its first write; lists always start empty.
- * Once `isOutOfTime` returns true, the check ends with the anomalies that it has found so far.
+ * Once `mustStop` returns true, the check ends with the anomalies that it has found so far.
  * Throws a TextError if the history contains anything but transactions of this workload.
  */
 export function* checkingTransactions(
@@ -48,7 +48,7 @@ export function* checkingTransactions(
   workload: Workload,
   consistency: ConsistencyModel,
   initial: Plain = null,
-  isOutOfTime?: () => boolean,
+  mustStop?: () => boolean,
 ): Generator<void, TransactionCheckResult> {
   const { all: transactions, timed } = yield* readingTransactions(events, workload, idOf(initial));
   const order = timed ? orderIn(consistency) : 'data';
@@ -72,7 +72,7 @@ export function* checkingTransactions(
     const isUnrelated = dependencies.isEmpty && findings.count('G1a') + findings.count('G1b') === 0;
     return isUnrelated ? 'unrelated' : isLimited ? 'limit' : null;
   }
-  const doubt = yield* until(isOutOfTime, findingAnomalies());
+  const doubt = yield* until(mustStop, findingAnomalies());
   const ruledOut = ruledOutBy(findings.names);
   const isViolated = [...ruledOut.not, ...ruledOut.alsoNot].includes(consistency);
   const unknown = isViolated ? null : doubt === undefined ? 'limit' : doubt;

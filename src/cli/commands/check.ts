@@ -30,6 +30,7 @@ import { runToEnd } from '#base/run-to-end.ts';
 import { warnOfIgnoredFlags } from '#cli/ignored-flags.ts';
 import { badInputOf, readText } from '#library/input.ts';
 import { badCompletion, detailsOf, doubtOf, eventText, lacksEvidence } from '#library/judge.ts';
+import { isHeapNearlyFull } from '#library/memory.ts';
 import { findingsOf } from '#library/transactions.ts';
 import { shortName } from '#model/own-name.ts';
 import { pluginFor } from '#model/plugin.ts';
@@ -168,17 +169,23 @@ async function checkFile(context: Context, file: string, question: Options): Pro
   return { ...found, document: { ...document, milliseconds: Math.round((performance.now() - began) * 10) / 10 } };
 }
 
+type Limit = 'time' | 'memory';
+
 function checkCase({ format, differs = false, answer, opText }: Case, { budget }: Options): Found {
   const deadline = budget === undefined ? performance.now() + TIME_LIMIT_SECONDS * 1_000 : Infinity;
-  const isOutOfTime = (): boolean => performance.now() > deadline;
-  const found = answer({ configurations: budget ?? DEFAULT_CONFIGURATIONS, isOutOfTime });
+  let reached: Limit | null = null;
+  const mustStop = (): boolean => {
+    reached ??= performance.now() > deadline ? 'time' : isHeapNearlyFull() ? 'memory' : null;
+    return reached !== null;
+  };
+  const found = answer({ configurations: budget ?? DEFAULT_CONFIGURATIONS, mustStop });
   const isWithheld = isVacuous(found) || (differs && found.checkResult.verdict === true);
   const outcome = isWithheld ? withoutVerdict(found) : found;
   const { history, choice: checker, checkResult, transactions, coverage } = outcome;
   const { verdict, firstBad } = checkResult;
   const end = badCompletion(history.events, outcome);
   const key = firstBad === null ? undefined : checkResult.operations[firstBad.operation]!.key;
-  const undecided = differs ? 'differs' : whyUndecided(outcome, isOutOfTime());
+  const undecided = differs ? 'differs' : whyUndecided(outcome, reached);
   return {
     document: {
       verdict,
@@ -197,15 +204,14 @@ function checkCase({ format, differs = false, answer, opText }: Case, { budget }
   };
 }
 
-function whyUndecided(answer: HistoryAnswer, isOutOfTime: boolean): NonNullable<CheckDocument['undecided']> {
+function whyUndecided(answer: HistoryAnswer, reached: Limit | null): NonNullable<CheckDocument['undecided']> {
   const { checkResult, transactions, coverage } = answer;
   const doubt = doubtOf(answer);
   if (doubt !== null) return doubt;
   if (lacksEvidence(answer)) return transactions === null ? 'no-final-read' : 'unrelated';
   if (coverage.isEmpty) return 'nothing-to-judge';
   if (checkResult.needsReadsAndWrites) return 'other-operations';
-  if (isOutOfTime) return 'time';
-  return transactions === null ? 'budget' : 'cycles';
+  return reached ?? (transactions === null ? 'budget' : 'cycles');
 }
 
 function historyCase(text: string, question: Options): Case {

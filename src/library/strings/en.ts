@@ -36,6 +36,8 @@ export const en = {
   emptyStart: 'This run starts without entries or votes, so the run itself shows how its state came about.',
   aboutStart: 'This answer is about the start of the run.',
   noTrace: 'this is not a run; pass the `trace` field of a result, a link, or the text of a saved run',
+  outOfMemory:
+    'this input needs more memory than Node allows; use a shorter one, or raise the limit with NODE_OPTIONS=--max-old-space-size=8000',
   historyIsGzipped:
     'judge: the history is compressed with gzip; read it with gunzipSync(readFileSync(path)).toString()',
   historyIsNoText:
