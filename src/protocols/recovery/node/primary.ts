@@ -1,5 +1,6 @@
 /** The primary commits writes, fills segments and hands the closed ones to the archive. */
 import { withLast } from '#base/copies.ts';
+import { keyCount } from '#base/key-table.ts';
 import type { OpId } from '#model/protocol.ts';
 import type { NoteParams } from './notes.ts';
 import { keepForReplica, resendWal, sendWal } from './replication.ts';
@@ -28,7 +29,7 @@ export function appendRecord(turn: ServerTurn, change: Change, op: OpId | null):
   turn.state.db = next;
   turn.save();
   if (change.type === 'restore-point') turn.note('restore-point-created', { name: change.name });
-  else if (change.type === 'delete-all') turn.note('all-rows-deleted', { xid, rows: Object.keys(db.rows).length });
+  else if (change.type === 'delete-all') turn.note('all-rows-deleted', { xid, rows: keyCount(db.rows) });
   else turn.note('committed', { xid, segment });
   if (streams) sendWal(turn, record);
   if (turn.state.db.open.length >= numberSetting(env, 'wal_segment_size')) closeSegment(turn, 'full');
@@ -44,7 +45,7 @@ export function closeSegment(turn: ServerTurn, why: NoteParams['segment-closed']
   const segment = { timeline: timelineOf(db.history), number: db.segment, records: db.open };
   const unarchived = archives(turn) ? withLast(db.unarchived, segment) : db.unarchived;
   turn.state.db = { ...db, segment: db.segment + 1, open: [], unarchived };
-  if (backup !== null && backup.remaining.length > 0)
+  if (backup !== null && backup.remaining > 0)
     turn.state.backup = { ...backup, copy: { ...backup.copy, wal: withLast(backup.copy.wal, segment) } };
   turn.save();
   turn.note('segment-closed', { timeline: segment.timeline, segment: segment.number, why });

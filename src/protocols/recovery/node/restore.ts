@@ -1,4 +1,5 @@
 /** Point-in-time recovery: copy a backup, replay the archived log up to the target, and open on a new timeline. */
+import { keyCount, tableOf } from '#base/key-table.ts';
 import { printTarget } from './commands.ts';
 import { lacks } from './corrections.ts';
 import type { Rejection } from './notes.ts';
@@ -30,7 +31,7 @@ function work(turn: ServerTurn, changes: Partial<Recovery>, duration: number): v
 const awaits = ({ state: { recovery } }: ServerTurn, phase: Recovery['phase'], id: string): boolean =>
   recovery?.id === id && recovery.phase === phase;
 
-const rowCount = (turn: ServerTurn): number => Object.keys(turn.state.db.rows).length;
+const rowCount = (turn: ServerTurn): number => keyCount(turn.state.db.rows);
 
 function beginRecovery(turn: ServerTurn, options: RestoreOptions): string {
   const { history } = turn.state.db;
@@ -101,7 +102,7 @@ function installBackup(turn: ServerTurn, { chain, options }: Recovery): void {
   const skipsLog = !turn.follows('replay-backup-log') && wal.length > 0;
   const log = skipsLog ? { ...start, last: end, segment: end.segment + 1 } : start;
   const lastBackup = kind === 'snapshot' ? null : { id, name, lsn: start.last.lsn };
-  turn.state.db = { ...turn.state.db, ...log, rows: combineBackups(chain), written, lastBackup };
+  turn.state.db = { ...turn.state.db, ...log, rows: tableOf(combineBackups(chain)), written, lastBackup };
   update(turn, { isConsistent: log.last.id === end.id });
   turn.note('backup-restored', { rows: rowCount(turn) });
   if (options.target.kind !== 'immediate' || log.last.id !== end.id) fetchSegment(turn, firstSegment(turn));

@@ -1,5 +1,6 @@
 /** Starts a server in its role, and dispatches messages, timers and the operator's commands. */
 import { withField } from '#base/copies.ts';
+import { keyCount, valueAt } from '#base/key-table.ts';
 import { getOwn } from '#base/own.ts';
 import type { Env, Input, Millis, NodeId, Step } from '#model/protocol.ts';
 import type { ClientCall, Reply } from '#protocols/shared/client/node/wire.ts';
@@ -125,7 +126,7 @@ function onClientCall(turn: ServerTurn, _from: NodeId, call: ClientCall): void {
   const query = call.command as Query;
   const reply = (answer: Reply) => turn.send(client, { type: 'ClientReply', seq, ...answer });
   if (isRead(query) && (role === 'primary' || role === 'replica' || recovery?.phase === 'paused')) {
-    const result = 'key' in query ? (getOwn(db.rows, query.key) ?? null) : Object.keys(db.rows).length;
+    const result = 'key' in query ? (valueAt(db.rows, query.key) ?? null) : keyCount(db.rows);
     return reply({ status: 'ok', result });
   }
   if (role !== 'primary') {
@@ -153,5 +154,5 @@ function changeOf(query: Query, { rows }: Database): Change {
   if (!('key' in query)) return { type: 'delete-all' };
   const { key } = query;
   if (!('value' in query)) return { type: 'delete', key };
-  return { type: 'put', key, value: (query.op === 'append' ? (getOwn(rows, key) ?? '') : '') + query.value };
+  return { type: 'put', key, value: (query.op === 'append' ? (valueAt(rows, key) ?? '') : '') + query.value };
 }

@@ -1,4 +1,5 @@
 /** The state, disks and messages of the database servers and the archive. */
+import type { KeyTable } from '#base/key-table.ts';
 import type { Env, Millis, NodeId, OpId } from '#model/protocol.ts';
 import type { ClientDurable, ClientState } from '#protocols/shared/client/node/client.ts';
 import type { Store } from '#protocols/shared/client/node/key-value.ts';
@@ -63,6 +64,15 @@ export interface Backup {
   readonly written?: Database['written'];
 }
 
+export interface RunningBackup {
+  /** It gets its rows once the last one has been copied. */
+  readonly copy: Backup;
+  readonly toCopy: readonly string[];
+  /** The number of keys at the end of `toCopy` that have not been copied. With none left, the backup is being uploaded. */
+  readonly remaining: number;
+  readonly copied: KeyTable<string>;
+}
+
 export interface Archive {
   /** In the order in which they were stored. */
   readonly backups: readonly Backup[];
@@ -81,9 +91,9 @@ export interface Log {
 }
 
 export interface Database extends Log {
-  readonly rows: Store;
+  readonly rows: KeyTable<string>;
   /** The position of each row's latest change. */
-  readonly changed: { readonly [key: string]: number };
+  readonly changed: KeyTable<number>;
   /** The sequence number of each client's latest write in the log. */
   readonly written: { readonly [client: NodeId]: number };
   /** Closed segments that the archive has not confirmed. During a restore with `wal=keep`, the open one is here too. */
@@ -156,8 +166,7 @@ export interface ServerDurable {
 
 export interface ServerState extends ServerDurable {
   readonly env: Env;
-  /** The backup in progress, and the keys that remain to be copied. With none left, it is being uploaded. */
-  readonly backup: { readonly copy: Backup; readonly remaining: readonly string[] } | null;
+  readonly backup: RunningBackup | null;
   readonly recovery: Recovery | null;
   /** Whether this server streams its log to the replica. */
   readonly streams: boolean;

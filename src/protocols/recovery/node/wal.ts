@@ -1,8 +1,9 @@
 /** Pure functions on logs, timelines and backups, shared by the servers, the checks and the picture. */
 import { withField, withLast } from '#base/copies.ts';
+import { EMPTY_TABLE, withoutValue, withValue, type KeyTable } from '#base/key-table.ts';
 import { getOwn } from '#base/own.ts';
 import type { Draft, Millis, OpId } from '#model/protocol.ts';
-import { executeOnObject, type Store } from '#protocols/shared/client/node/key-value.ts';
+import type { Store } from '#protocols/shared/client/node/key-value.ts';
 import type { Archive, Backup, Change, Database, History, Log, Segment, Target, WalRecord } from './state.ts';
 
 /** Stands before the first record of every log. */
@@ -24,8 +25,8 @@ export const EMPTY_DATABASE: Database = {
   last: ORIGIN,
   segment: 1,
   open: [],
-  rows: {},
-  changed: {},
+  rows: EMPTY_TABLE,
+  changed: EMPTY_TABLE,
   written: {},
   unarchived: [],
   unreplicated: [],
@@ -57,10 +58,10 @@ function withKey<T>(record: { readonly [key: string]: T }, key: string, value: T
   return key === '__proto__' ? { ...record, [key]: value } : withField(record, key, value);
 }
 
-export function applyChange(rows: Store, change: Change): Store {
-  if (change.type === 'put') return withKey(rows, change.key, change.value);
-  if (change.type === 'delete') return executeOnObject(rows, { op: 'delete', key: change.key })[0];
-  return change.type === 'delete-all' ? {} : rows;
+export function applyChange(rows: KeyTable<string>, change: Change): KeyTable<string> {
+  if (change.type === 'put') return withValue(rows, change.key, change.value);
+  if (change.type === 'delete') return withoutValue(rows, change.key);
+  return change.type === 'delete-all' ? EMPTY_TABLE : rows;
 }
 
 function withWrite(written: Database['written'], op: OpId): Database['written'] {
@@ -77,7 +78,7 @@ export function applyRecord(db: Database, record: WalRecord): Draft<Database> {
     segment,
     open: segment === db.segment ? withLast(db.open, record) : [record],
     rows: applyChange(db.rows, change),
-    changed: change.type === 'put' ? withKey(db.changed, change.key, lsn) : db.changed,
+    changed: change.type === 'put' ? withValue(db.changed, change.key, lsn) : db.changed,
     written: op === null ? db.written : withWrite(db.written, op),
     unarchived: db.unarchived,
     unreplicated: db.unreplicated,

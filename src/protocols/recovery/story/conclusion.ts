@@ -1,4 +1,5 @@
 /** What the latest recovery restored and lost, from the same figures as the picture. */
+import { keyCount } from '#base/key-table.ts';
 import { items } from '#base/sequence.ts';
 import {
   defineConcluder,
@@ -132,7 +133,7 @@ function tellAttempt(attempt: Attempt, view: ViewStrings, rank: Rank): Statement
   if (opened === null) return { rank, text: describeAttempt(attempt, view) };
   const { lost, cause, keepsMistake } = opened;
   const { rtoMs } = costOf(attempt);
-  const rows = Object.keys(reached?.rows ?? {}).length;
+  const rows = keyCount(reached?.rows);
   return {
     rank,
     text: view.conclusion.recovered({ node, rows, lost: lost.length, cause, keepsMistake }),

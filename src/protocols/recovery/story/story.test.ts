@@ -1,3 +1,4 @@
+import { keyCount, valueAt } from '#base/key-table.ts';
 import { expect, test } from 'vitest';
 import { parsePlan } from '#model/text.ts';
 import recovery from '#protocols/recovery/index.ts';
@@ -48,7 +49,7 @@ const CLAIMS: readonly Claim<ServerState>[] = [
   [
     `${NODE} commits (\\w+) = (\\S+) as transaction (\\d+)`,
     ({ during }, node, key, value, xid) =>
-      during(node, ({ db }) => db.last.xid === +xid && (db.rows[key] ?? '') === value),
+      during(node, ({ db }) => db.last.xid === +xid && (valueAt(db.rows, key) ?? '') === value),
   ],
   [
     `${NODE}, the replica, applies transaction (\\d+) and deletes`,
@@ -57,7 +58,7 @@ const CLAIMS: readonly Claim<ServerState>[] = [
   [
     `${NODE} [^.]+ after transaction (\\d+), with (no|\\d+) rows?`,
     ({ during }, node, xid, rows) =>
-      during(node, ({ db }) => db.last.xid === +xid && Object.keys(db.rows).length === (+rows || 0)),
+      during(node, ({ db }) => db.last.xid === +xid && keyCount(db.rows) === (+rows || 0)),
   ],
   [`${NODE} opens as a primary`, ({ during }, node) => during(node, ({ role }) => role === 'primary')],
 ];

@@ -1,7 +1,7 @@
 /** Everything that any primary has committed, as a tree, and what can be concluded from it. */
+import type { KeyTable } from '#base/key-table.ts';
 import { at, items, type Sequence } from '#base/sequence.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
-import type { Store } from '#protocols/shared/client/node/key-value.ts';
 import type { Archive, History, Segment, WalRecord } from '#protocols/recovery/node/state.ts';
 import { chainOf, findSegment, isBackupOn, isOnHistory, timelineOf } from '#protocols/recovery/node/wal.ts';
 
@@ -10,7 +10,7 @@ export interface Entry {
   /** The index of the previous record's entry, or -1. */
   readonly parent: number;
   /** The rows that the database must have after this record. */
-  readonly rows: Store;
+  readonly rows: KeyTable<string>;
   readonly timeline: number;
   /** The virtual time of the commit, which may differ from the primary's clock. */
   readonly at: Millis;

@@ -1,8 +1,8 @@
 /** What the observer remembers about a run. */
+import type { KeyTable } from '#base/key-table.ts';
 import type { Sequence } from '#base/sequence.ts';
 import type { Exemption } from '#model/property.ts';
 import type { Millis, NodeId, OpId } from '#model/protocol.ts';
-import type { Store } from '#protocols/shared/client/node/key-value.ts';
 import type { NoteParams } from '#protocols/recovery/node/notes.ts';
 import type {
   Backup,
@@ -35,7 +35,7 @@ export interface Attempt {
   /** Where replay ended, and the rows that it produced. */
   readonly reached: {
     readonly tip: number;
-    readonly rows: Store;
+    readonly rows: KeyTable<string>;
     readonly end: RecoveryEnd;
     readonly isPremature: boolean;
   } | null;

@@ -1,5 +1,6 @@
 /** Follows the servers' disks and recoveries. It reads disks, not notes, because a crash can come between the two. */
 import { withLast } from '#base/copies.ts';
+import { EMPTY_TABLE } from '#base/key-table.ts';
 import { append, at, replace, sequence } from '#base/sequence.ts';
 import { diskFaultIn } from '#model/cause.ts';
 import type { Observer } from '#model/property.ts';
@@ -256,7 +257,7 @@ function observeDisk(observed: Observed, moment: Event, old: ServerDurable, disk
   }
   const { entries, era, mistakeAt } = observed;
   const parent = indexOfRecord(entries, last.prev);
-  const rows = applyChange(at(entries, parent)?.rows ?? {}, last.change);
+  const rows = applyChange(at(entries, parent)?.rows ?? EMPTY_TABLE, last.change);
   const { now } = moment.world;
   const entry = { record: last, parent, rows, timeline: timelineOf(history), at: now, node, era, acknowledged: false };
   const next = append(entries, entry);

@@ -1,5 +1,5 @@
 /** The properties of backups and recoveries, the rules that they depend on, and the model checker's setup. */
-import { getOwn } from '#base/own.ts';
+import { differingKeysInOrder, keyCount, valueAt } from '#base/key-table.ts';
 import { at } from '#base/sequence.ts';
 import { exemptionOf, type Exemption } from '#model/property.ts';
 import type { Params } from '#model/protocol.ts';
@@ -44,9 +44,9 @@ function wrongRestore({ news, entries }: Observed) {
   if (news?.replayed === undefined) return null;
   const { tip, rows } = news.replayed.reached!;
   const entry = at(entries, tip);
-  const key = Object.keys({ ...entry?.rows, ...rows }).find((one) => getOwn(rows, one) !== getOwn(entry?.rows, one));
+  const [key] = differingKeysInOrder(entry?.rows, rows);
   if (key === undefined) return null;
-  const [found, expected] = [getOwn(rows, key) ?? null, getOwn(entry?.rows, key) ?? null];
+  const [found, expected] = [valueAt(rows, key) ?? null, valueAt(entry?.rows, key) ?? null];
   return { node: news.replayed.node, xid: entry?.record.xid ?? 0, key, found, expected };
 }
 
@@ -57,8 +57,8 @@ function wrongRead({ node, packet, effects, world }: Moment<State, Message, Dura
   const last = memoryOf(world.nodes[node ?? ''])?.db.last;
   if (last === undefined || reply?.type !== 'ClientReply' || reply.status !== 'ok') return null;
   const query = packet.message.command as Query;
-  const rows = at(entries, indexOfRecord(entries, last.id))?.rows ?? {};
-  const expected = 'key' in query ? (getOwn(rows, query.key) ?? null) : String(Object.keys(rows).length);
+  const rows = at(entries, indexOfRecord(entries, last.id))?.rows;
+  const expected = 'key' in query ? (valueAt(rows, query.key) ?? null) : String(keyCount(rows));
   const found = reply.result === null ? null : String(reply.result as string | number);
   const key = 'key' in query ? query.key : query.op;
   return found === expected ? null : { node: node!, xid: last.xid, key, found, expected };

@@ -1,4 +1,5 @@
 /** The chart over time: backups, each timeline's writes and archived log, the replica, and what recoveries cost. */
+import { keyCount } from '#base/key-table.ts';
 import { joinSentences } from '#base/prose.ts';
 import { at, items } from '#base/sequence.ts';
 import type { Panel, Statement } from '#model/panels.ts';
@@ -211,7 +212,7 @@ export function summaryOf(scene: Pick<Scene, 'observed' | 'world' | 'strings' | 
     const { node, result, opened, reached } = attempt;
     const total = lostWrites(observed).length;
     if (opened !== null && total > opened.lost.length) {
-      const rows = Object.keys(reached!.rows).length;
+      const rows = keyCount(reached!.rows);
       const latest = strings.conclusion.recovered({ ...opened, node, rows, lost: opened.lost.length });
       return statement('bad', joinSentences([latest, strings.conclusion.lost(total)]));
     }

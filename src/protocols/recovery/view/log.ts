@@ -1,5 +1,5 @@
 /** The main picture: the backup, the archive, the servers' logs and the lost writes, on one ruler of log positions. */
-import { getOwn } from '#base/own.ts';
+import { valueAt } from '#base/key-table.ts';
 import { at, items } from '#base/sequence.ts';
 import type { LogRulerEntry } from '#model/log-ruler.ts';
 import type { LogRulerPanel } from '#model/panels.ts';
@@ -178,8 +178,8 @@ function serverCells({ observed, strings, exposed }: Scene, node: NodeId, db: Da
     // With a rule switched off, replay can pass a record without applying it.
     const isSkipped =
       change.type === 'put' &&
-      getOwn(path.at(-1)!.rows, change.key) === change.value &&
-      getOwn(db.rows, change.key) !== change.value;
+      valueAt(path.at(-1)!.rows, change.key) === change.value &&
+      valueAt(db.rows, change.key) !== change.value;
     const marks = isSkipped ? ({ fate: 'missing', note: log.skipped } as const) : null;
     return cellOf(entry, strings, marks ?? { source: 'replay', note: log.replayed });
   });

@@ -1,4 +1,5 @@
 /** Data loss (RPO) and downtime (RTO) as measured in the run, for the picture, the command line and the library. */
+import { keyCount, toObject } from '#base/key-table.ts';
 import { joinSentences } from '#base/prose.ts';
 import { items } from '#base/sequence.ts';
 import type { Tone } from '#model/panels.ts';
@@ -97,7 +98,7 @@ export function costOf(attempt: Attempt | undefined) {
 
 export function describeAttempt(attempt: Attempt, strings: ViewStrings): string {
   const { node, result, opened, reached, problem } = attempt;
-  const rows = Object.keys(reached?.rows ?? {}).length;
+  const rows = keyCount(reached?.rows);
   if (opened === null)
     return result === 'failed'
       ? strings.attempts.failed(node, problem!, printTarget(attempt.target))
@@ -141,7 +142,7 @@ function attemptValues(attempt: Attempt): Plain {
     problem,
     startedAt,
     endedAt,
-    rows: reached?.rows ?? null,
+    rows: reached === null ? null : toObject(reached.rows),
     timeline: opened?.timeline ?? null,
     lostWrites: opened && opsOf(items(opened.lost)),
     lossCause: opened !== null && opened.lost.length > 0 ? opened.cause : null,
@@ -204,5 +205,5 @@ export function recoveryReport(record: NodeRecord<State, Durable>): { readonly [
   const role = roleOf(server);
   if (role === 'spare') return { role };
   if (role === 'archive') return { role, backups: archive.backups.length, segments: archive.segments.length };
-  return { role, timeline: timelineOf(db.history), xid: db.last.xid, segment: db.segment, rows: db.rows };
+  return { role, timeline: timelineOf(db.history), xid: db.last.xid, segment: db.segment, rows: toObject(db.rows) };
 }

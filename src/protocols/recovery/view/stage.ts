@@ -1,4 +1,5 @@
 /** Recovery on the stage: each server's rows, and the files in the archive. */
+import { toObject } from '#base/key-table.ts';
 import type { Label, NodeSummary, ShownValue } from '#model/stage-view.ts';
 import { isClientAnswer, isClientCall } from '#protocols/shared/client/node/wire.ts';
 import { clientMessageLabel, keyValueOperations, type OperationLabels } from '#protocols/shared/client/view/stage.ts';
@@ -37,7 +38,7 @@ export const recoveryStageView = defineStageView<State, Message, Durable, unknow
         const files = [strings.stage.backups(backups.length), strings.stage.segments(segments.length)];
         return { values: orPlaceholder(backups.length + segments.length > 0 ? files.map(plain) : [], words.empty) };
       }
-      const rows = storeValues(words, db.rows, role === 'recovering' ? 'pending' : 'settled');
+      const rows = storeValues(words, toObject(db.rows), role === 'recovering' ? 'pending' : 'settled');
       const isEmptied = rows.length === 0 && db.last.lsn > 0;
       return {
         ...(role === 'recovering' ? {} : { detail: strings.stage.timeline(timelineOf(db.history)) }),

@@ -1,4 +1,5 @@
 /** The appearance of the servers and their messages, the operator's menu, and the panels. */
+import { toObject } from '#base/key-table.ts';
 import { joinPhrases } from '#base/prose.ts';
 import type { Panel } from '#model/panels.ts';
 import type { NodeView, View } from '#model/view.ts';
@@ -72,7 +73,7 @@ function serverView(record: NodeRecord<State, Durable>, strings: ViewStrings): N
     return { ...look, shape: 'database', epoch: null, timer, fields, acts };
   }
   const fields = titled(strings.fields, role === 'recovering' || role === 'paused' ? 'memory' : 'disk', {
-    rows: contentsText(db.rows, strings.none),
+    rows: contentsText(toObject(db.rows), strings.none),
     timeline: String(timelineOf(db.history)),
     xid: String(db.last.xid),
     segment: String(db.segment),

@@ -1,4 +1,5 @@
 /** A mutable draft of a group's state machine while one entry is applied, with the events that it emits. */
+import { withValue } from '#base/key-table.ts';
 import { withoutKey } from '#base/table.ts';
 import type { Draft, Env } from '#model/protocol.ts';
 import type { Store } from '#protocols/shared/transactions/node/operations.ts';
@@ -86,7 +87,7 @@ export class MachineDraft {
       const id = this.shardOf(key);
       const shard = this.shard(id);
       if (shard?.state !== 'serving') return [key];
-      this.setShard(id, { ...shard, data: { ...shard.data, [key]: value } });
+      this.setShard(id, { ...shard, data: withValue(shard.data, key, value) });
       return [];
     });
   }

@@ -1,7 +1,7 @@
 /** The groups' deterministic state machines, which apply one entry at a time. */
 import { getOwn } from '#base/own.ts';
 import type { Env, Plain } from '#model/protocol.ts';
-import { executeOnObject } from '#protocols/shared/client/node/key-value.ts';
+import { execute } from '#protocols/shared/client/node/key-value.ts';
 import { isTransaction, keysOf } from '#protocols/shared/transactions/node/operations.ts';
 import { applyAdmin, controllerMachine } from './controller.ts';
 import { CONTROLLER } from './layout.ts';
@@ -44,7 +44,7 @@ const STORE: CommandHandlers<'client'> = {
     if (isTransaction(command)) return beginTransaction(work, asked, command.ops);
     if (getOwn(work.machine.locks, command.key) !== undefined)
       return work.answer(asked, { status: 'busy', why: 'locked' });
-    const [data, result] = executeOnObject(here.data, command);
+    const [data, result] = execute(here.data, command);
     work.setShard(shard, { ...here, data });
     work.remember(asked, command.key, { status: 'ok', result });
     work.executed(asked, keys);

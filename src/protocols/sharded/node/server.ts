@@ -1,4 +1,5 @@
 /** A server of the sharded store. It boots a replica for each of its groups and routes inputs to them. */
+import { toObject } from '#base/key-table.ts';
 import type { Env, Input, Millis, NodeId, Step } from '#model/protocol.ts';
 import { isLeader, statusOf } from './group-log.ts';
 import { isAdmin, isClientCommand } from './commands.ts';
@@ -160,7 +161,8 @@ const PEERS: {
     if (own.num < config) return turn.note('pull-too-early', { group, shard, config, to, own: own.num });
     const due = here?.since === config || !ruleOn(turn.state.env, 'configs-in-order');
     if (here?.state !== 'leaving' || here.other !== to || !due) return;
-    const { data, sessions } = here;
+    const { sessions } = here;
+    const data = toObject(here.data);
     turn.note('gives', { group, shard, config, to, keys: Object.keys(data).length });
     turn.say(group, to, { type: 'Shard', shard, config, data, sessions }, leader);
     if (!ruleOn(turn.state.env, 'delete-after-ack')) proposeOnce(turn, group, { kind: 'delete', shard, config });

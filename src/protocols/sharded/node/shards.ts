@@ -3,6 +3,7 @@
  * the group's log. An incoming shard is pulled from its old owner, with its sessions, and installed through the log.
  * Only then is the old owner told to delete its copy.
  */
+import { EMPTY_TABLE, tableOf, toObject } from '#base/key-table.ts';
 import type { Env } from '#model/protocol.ts';
 import { firstConfig, shardOf } from './layout.ts';
 import type { Config, GroupId, GroupMachine, Sessions, Shard, ShardId } from './state.ts';
@@ -26,7 +27,7 @@ export function groupMachine(env: Env, group: GroupId): GroupMachine {
 }
 
 function fresh(since: number): Shard {
-  return { state: 'serving', other: null, since, data: {}, sessions: {} };
+  return { state: 'serving', other: null, since, data: EMPTY_TABLE, sessions: {} };
 }
 
 /** Whether the shard is arriving, leaving, or still has a copy at its old owner. */
@@ -88,14 +89,14 @@ function reshape(work: MachineDraft, { change, owners, num }: Config): void {
   const there = work.shard(other);
   if (here === null) return;
   if (change.type === 'split') {
-    const entries = Object.entries(here.data);
+    const entries = Object.entries(toObject(here.data));
     const data = (stays: boolean) =>
-      Object.fromEntries(entries.filter(([key]) => (work.shardOf(key) === shard) === stays));
+      tableOf(Object.fromEntries(entries.filter(([key]) => (work.shardOf(key) === shard) === stays)));
     work.setShard(shard, { ...here, data: data(true) });
     work.setShard(other, { ...fresh(num), data: data(false), sessions: here.sessions });
   } else if (there !== null) {
     const sessions = merged(here.sessions, there.sessions);
-    work.setShard(shard, { ...here, data: { ...here.data, ...there.data }, sessions });
+    work.setShard(shard, { ...here, data: tableOf({ ...toObject(here.data), ...toObject(there.data) }), sessions });
     work.dropShard(other);
   }
 }
@@ -125,7 +126,7 @@ export const SHARD_COMMANDS: CommandHandlers<'config' | 'install' | 'delete' | '
     const here = work.shard(shard);
     if (here?.state !== 'pulling' || here.since !== config) return;
     const sessions = work.on('sessions-move-with-shard') ? moved : {};
-    work.setShard(shard, { ...here, state: 'serving', data, sessions });
+    work.setShard(shard, { ...here, state: 'serving', data: tableOf(data), sessions });
     work.emit({ event: 'installed', shard, config, of: here.other!, keys: Object.keys(data).length });
   },
 

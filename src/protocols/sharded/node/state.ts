@@ -3,6 +3,7 @@
  * Raft group, as in Spanner, CockroachDB and TiKV. A controller, itself a Raft group, assigns the shards in numbered
  * configurations (MIT 6.5840, lab 5).
  */
+import type { KeyTable } from '#base/key-table.ts';
 import type { Env, Millis, NodeId, Plain } from '#model/protocol.ts';
 import type { ClientDurable, ClientState as StoreClient } from '#protocols/shared/client/node/client.ts';
 import type { KeyValueCommand } from '#protocols/shared/client/node/key-value.ts';
@@ -67,7 +68,9 @@ export type Contents = { readonly data: Store; readonly sessions: Sessions };
  * A group's view of a shard. `other` is the old owner while pulling, and the new owner while leaving. While serving, it
  * is the group that still has a copy to delete, if any. `since` is the configuration that caused this state.
  */
-export type Shard = Contents & {
+export type Shard = {
+  readonly data: KeyTable<string>;
+  readonly sessions: Sessions;
   readonly state: 'serving' | 'pulling' | 'leaving';
   readonly other: GroupId | null;
   readonly since: number;

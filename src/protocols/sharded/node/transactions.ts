@@ -5,6 +5,7 @@
  * Bernstein and Goodman 1981), so there are no deadlocks. Abort is presumed (Mohan et al. 1986). Each participant's
  * part is fixed when the transaction begins.
  */
+import { pickKeys, tableOf } from '#base/key-table.ts';
 import { getOwn, mergeOwn } from '#base/own.ts';
 import { withKey, withoutKey, type Table } from '#base/table.ts';
 import type { Env, Plain } from '#model/protocol.ts';
@@ -54,8 +55,8 @@ function tryToPrepare(work: MachineDraft, ops: readonly Operation[]): PreparedSh
     return 'moved';
   if (keys.some((key) => getOwn(locks, key) !== undefined || losesShard(work.machine, work.shardOf(key))))
     return 'locked';
-  const data = work.shardsOf(keys).map((id) => work.shard(id)!.data);
-  const done = execute(mergeValues(work.env, data), ops);
+  const data = work.shardsOf(keys).map((id) => pickKeys(work.shard(id)!.data, keys));
+  const done = execute(tableOf(mergeValues(work.env, data)), ops);
   return done.how === 'refused' ? 'refused' : { writes: done.writes, reads: done.reads };
 }
 

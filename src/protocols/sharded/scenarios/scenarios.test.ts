@@ -1,4 +1,5 @@
 /** Replays every scenario to its end and checks the claims in its description. */
+import { toObject } from '#base/key-table.ts';
 import { answersTo, expectVerdict, notesIn, replayScenario, type ScenarioRun } from '#testing/scenario-run.ts';
 import { describe, expect, test } from 'vitest';
 import { groupMachines, type ShardedObserved } from '#protocols/sharded/verify/observer.ts';
@@ -43,7 +44,7 @@ function served({ observed }: Run): string {
 
 function stored({ observed }: Run): object {
   const shards = [...groupMachines(observed)].flatMap(([, machine]) => Object.values(machine.shards));
-  return Object.fromEntries(shards.flatMap(({ data }) => Object.entries(data)));
+  return Object.fromEntries(shards.flatMap(({ data }) => Object.entries(toObject(data))));
 }
 
 const CLAIMS: { readonly [L in ScenarioId]: (run: Run) => void } = {

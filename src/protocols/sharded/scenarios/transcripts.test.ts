@@ -1,4 +1,5 @@
 /** Golden transcripts of the main scenarios: commands, explanations and the final state of every server. */
+import { keyCount, toObject } from '#base/key-table.ts';
 import type { Moment } from '#model/world.ts';
 import raft from '#protocols/raft/index.ts';
 import { golden } from '#testing/datadriven.ts';
@@ -25,9 +26,9 @@ function shards(_moment: Moment, observed: unknown): string {
       const own = Object.entries(machine.shards).map(
         ([id, { state, other, data }]) =>
           `${id}${other === null ? '' : ` ${state} ${other}`}${
-            Object.keys(data).length === 0
+            keyCount(data) === 0
               ? ''
-              : ` (${Object.entries(data)
+              : ` (${Object.entries(toObject(data))
                   .map(([key, value]) => `${key}=${value}`)
                   .join(' ')})`
           }`,

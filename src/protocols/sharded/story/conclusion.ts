@@ -1,5 +1,5 @@
 /** How a run of the sharded store turned out: which keys are unavailable, and where the shards have moved. */
-import { getOwn } from '#base/own.ts';
+import { valueAt } from '#base/key-table.ts';
 import { at } from '#base/sequence.ts';
 import { CATEGORY } from '#model/choice.ts';
 import {
@@ -166,7 +166,7 @@ function tellLatestMove(
   );
   const isAtOwner = (key: string): boolean =>
     holdersOf(observed, shardOf(config, key)).some(
-      ([group, { data }]) => group === ownerOf(config, key) && getOwn(data, key) !== undefined,
+      ([group, { data }]) => group === ownerOf(config, key) && valueAt(data, key) !== undefined,
     );
   const text = availabilityStrings[language][hasArrived ? 'moved' : 'assigned'](
     moved,

@@ -1,4 +1,5 @@
 /** Which keys are unavailable, and why. */
+import { toObject } from '#base/key-table.ts';
 import type { Language } from '#model/language.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { contactsOf, runningAmong } from '#model/reach.ts';
@@ -39,7 +40,7 @@ const pendingCommands = ({ nodes }: ShardedWorld) =>
 /** The keys that are stored, or that a client is asking for. */
 export function keysInUse(world: ShardedWorld, observed: ShardedObserved): readonly string[] {
   const stored = [...groupMachines(observed)].flatMap(([, { shards }]) =>
-    Object.values(shards).flatMap(({ data }) => Object.keys(data)),
+    Object.values(shards).flatMap(({ data }) => Object.keys(toObject(data))),
   );
   return [...new Set([...stored, ...pendingCommands(world).filter(isClientCommand).flatMap(keysIn)])].toSorted();
 }

@@ -3,6 +3,7 @@
  *
  * @module-tag slow
  */
+import { EMPTY_TABLE } from '#base/key-table.ts';
 import { expect, test } from 'vitest';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import sharded from '#protocols/sharded/index.ts';
@@ -44,7 +45,7 @@ test('ShardKept catches a server that drops its data', () => {
     const replica = state.groups['g1']!;
     const machine = replica.machine as GroupMachine;
     const shards = Object.fromEntries(
-      Object.entries(machine.shards).map(([id, shard]) => [id, { ...shard, data: {} }]),
+      Object.entries(machine.shards).map(([id, shard]) => [id, { ...shard, data: EMPTY_TABLE }]),
     );
     return [{ ...state, groups: { ...state.groups, g1: { ...replica, machine: { ...machine, shards } } } }, effects];
   });

@@ -1,4 +1,5 @@
 /** Accessors for a server's state, and for projecting one group so that Raft's properties can check it. */
+import { toObject } from '#base/key-table.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Env, Fact, NodeId } from '#model/protocol.ts';
 import type { Moment, NodeRecord, World } from '#model/world.ts';
@@ -49,7 +50,9 @@ export const groupCopies: NonNullable<ProtocolPlugin['copies']> = (world) => {
   return (env === null ? [] : allGroups(env)).map((group) =>
     partsOf(world as ShardedWorld, group).map(([id, { machine }]) => [
       id,
-      machine.kind === 'group' ? machine.shards : machine.configs,
+      machine.kind === 'group'
+        ? Object.entries(machine.shards).map(([shard, one]) => [shard, { ...one, data: toObject(one.data) }])
+        : machine.configs,
     ]),
   );
 };

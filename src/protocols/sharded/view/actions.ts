@@ -1,4 +1,5 @@
 /** A server's card offers what can be done with its group: using a key, moving its shard, and joining or leaving. */
+import { toObject } from '#base/key-table.ts';
 import { nextNumber, type ActionContext, type ActionOffer, type ActionRequest, type Actions } from '#model/actions.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { contactsOf } from '#model/reach.ts';
@@ -23,7 +24,9 @@ interface Card extends ActionContext<State, Message, Durable> {
 }
 
 const entriesOf = ({ group, shards }: GroupMachine): Card['stored'] =>
-  Object.values(shards).flatMap(({ data }) => Object.entries(data).map(([key, value]) => ({ key, value, group })));
+  Object.values(shards).flatMap(({ data }) =>
+    Object.entries(toObject(data)).map(([key, value]) => ({ key, value, group })),
+  );
 
 /**
  * A client sends a request to the group that its own map names. If an idle client's map names another group than the

@@ -1,4 +1,5 @@
 /** The panels: the grid of shards, the placement, groups, shards, configurations, open transactions, and the log of every group. */
+import { toObject } from '#base/key-table.ts';
 import type { LogPanel, Panel, TablePanel } from '#model/panels.ts';
 import type { Fact } from '#model/protocol.ts';
 import type { PropertyFailure } from '#model/view.ts';
@@ -90,7 +91,7 @@ function shardsTable({ world }: ShardedMoment, observed: ShardedObserved, string
         groupCell(group),
         cell(stateOf(here, strings), isMoving(here)),
         String(observed.load[shard] ?? 0),
-        contentsText(here.data, strings.none),
+        contentsText(toObject(here.data), strings.none),
       ],
     })),
   );

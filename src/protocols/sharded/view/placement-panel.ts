@@ -2,6 +2,7 @@
  * The placement panel. Each shard has the colour of the group that actually serves it, and moving and stale shards are
  * marked.
  */
+import { toObject } from '#base/key-table.ts';
 import { joinClauses } from '#base/prose.ts';
 import type { RingArc, RingKey, RingOwner, RingPanel, Statement } from '#model/panels.ts';
 import { crc16 } from '#placement/hashes/checksums.ts';
@@ -130,9 +131,9 @@ function keysOf(observed: ShardedObserved, config: Config): readonly RingKey[] {
   const keys = new Map<string, RingKey>();
   for (const [, { shards }] of groupMachines(observed)) {
     for (const { state, data } of Object.values(shards)) {
-      for (const key in data) {
+      for (const [key, value] of Object.entries(toObject(data))) {
         if (keys.size >= MOST_KEYS || (keys.has(key) && state !== 'serving')) continue;
-        keys.set(key, { at: position(config, key), label: key, state: 'agreed', text: `${key} = ${data[key]}` });
+        keys.set(key, { at: position(config, key), label: key, state: 'agreed', text: `${key} = ${value}` });
       }
     }
   }

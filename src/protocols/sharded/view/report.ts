@@ -1,4 +1,5 @@
 /** Reports a node's state in the literature's terms, for the command line and exports. */
+import { toObject } from '#base/key-table.ts';
 import { mergeOwn } from '#base/own.ts';
 import type { Plain } from '#model/protocol.ts';
 import { memoryOf, writtenOf } from '#protocols/shared/kit/verify/records.ts';
@@ -41,7 +42,7 @@ export function briefShardedReport(record: ShardedRecord): { readonly [field: st
   );
   if (shards.length === 0) return roles;
   const served = shards.filter(([, { state }]) => state === 'serving').map(([shard]) => shard);
-  return { ...roles, serves: served.join(' ') || null, store: mergeOwn(shards.map(([, { data }]) => data)) };
+  return { ...roles, serves: served.join(' ') || null, store: mergeOwn(shards.map(([, { data }]) => toObject(data))) };
 }
 
 function partOf(replica: Replica | undefined, disk: RaftDisk | undefined): Plain {
@@ -61,7 +62,7 @@ function machineReport(machine: Machine): { readonly [field: string]: Plain } {
     config: config.num,
     pending: pending?.num ?? null,
     shards: Object.fromEntries(Object.entries(shards).map(([shard, here]) => [shard, stateOf(here)])),
-    store: mergeOwn(Object.values(shards).map(({ data }) => data)),
+    store: mergeOwn(Object.values(shards).map(({ data }) => toObject(data))),
     locks,
     prepared: Object.keys(prepared),
     coordinating: Object.fromEntries(Object.entries(coordinating).map(([tid, { phase }]) => [tid, phase])),

@@ -1,4 +1,5 @@
 /** Compares the grid of shards with the servers' own state, in the scenarios and in random runs. */
+import { toObject } from '#base/key-table.ts';
 import { expect, test } from 'vitest';
 import { failuresAt } from '#app/plugins/failures.ts';
 import { extend, firstBranch, type Branch } from '#app/run/branch.ts';
@@ -220,7 +221,7 @@ function inspect(branch: Branch, drawn = draw): { readonly faults: readonly stri
         ),
       );
       const held = Object.entries(machine.shards).flatMap(([shard, { state, data }]) =>
-        Object.entries(data).map(([key, value]) => `shard ${shard} ${state === 'serving'} ${key} = ${value}`),
+        Object.entries(toObject(data)).map(([key, value]) => `shard ${shard} ${state === 'serving'} ${key} = ${value}`),
       );
       keys += held.length;
       const stored = shown.filter((text) => !text.endsWith(' = –'));

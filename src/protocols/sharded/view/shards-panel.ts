@@ -1,4 +1,5 @@
 /** The main picture: each shard's keys in the column of the group that has them, and a transaction's outcomes. */
+import { toObject, valueAt } from '#base/key-table.ts';
 import { getOwn } from '#base/own.ts';
 import { joinClauses, joinPhrases, withLabel } from '#base/prose.ts';
 import { contactsOf, runningAmong } from '#model/reach.ts';
@@ -156,8 +157,8 @@ function remarkOn(grid: Grid, { machine, outage }: Column, shard: ShardId, hasKe
     const isInstalled = there?.state === 'serving' && there.other === machine.group;
     return isInstalled ? { text: strings.oldCopy, mood: 'muted' } : { text: strings.notServed, mood: 'warn' };
   }
-  const committed = machineOf(observed, machine.group)?.shards[shard]?.data ?? {};
-  const lost = Object.keys(committed).filter((key) => getOwn(data, key) === undefined);
+  const committed = toObject(machineOf(observed, machine.group)?.shards[shard]?.data);
+  const lost = Object.keys(committed).filter((key) => valueAt(data, key) === undefined);
   if (lost.length > 0) return { text: strings.lost(lost), mood: 'warn' };
   return outage !== null && hasKeys
     ? { text: outage === 'electing' ? strings.awaitsLeader : strings.unavailable, mood: 'warn' }
@@ -171,10 +172,10 @@ function keysOf({ config, shards, prepared, locks }: GroupMachine, shard: ShardI
       keys.filter((key) => shardOf(config, key) === shard).map((key) => [key, getOwn(writes, key)] as const),
     ),
   );
-  return [...new Set([...pending.keys(), ...Object.keys(data).toSorted()])].map((key): ShardKey => {
+  return [...new Set([...pending.keys(), ...Object.keys(toObject(data)).toSorted()])].map((key): ShardKey => {
     const write = pending.get(key);
     return {
-      text: `${key} = ${getOwn(data, key) ?? '–'}${write === undefined ? '' : ` → ${write}`}`,
+      text: `${key} = ${valueAt(data, key) ?? '–'}${write === undefined ? '' : ` → ${write}`}`,
       state: !pending.has(key) ? 'stored' : getOwn(locks, key) === undefined ? 'prepared' : 'locked',
     };
   });

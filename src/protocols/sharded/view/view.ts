@@ -1,4 +1,5 @@
 /** The sharded store's view: the groups that each server leads, moving shards and message labels. */
+import { toObject } from '#base/key-table.ts';
 import { joinPhrases, withLabel, withRemark } from '#base/prose.ts';
 import type { Field } from '#model/panels.ts';
 import type { Cluster, NodeView, PropertyFailure, Topics } from '#model/view.ts';
@@ -123,7 +124,7 @@ function memoryFields(group: GroupId, { raft, machine }: Replica, strings: ViewS
     return fieldsIn(group, 'memory', strings, { ...common, configs: String(machine.configs.length - 1) });
   const { config, pending, prepared, coordinating } = machine;
   const shards = Object.entries(machine.shards).map(([id, shard]) => {
-    const contents = contentsText(shard.data);
+    const contents = contentsText(toObject(shard.data));
     return `${shard.other === null ? id : withRemark(String(id), stateOf(shard, strings))}${contents && ` {${contents}}`}`;
   });
   const locks = Object.entries(machine.locks).map(([key, tid]) => `${key}: ${shortTid(tid)}`);

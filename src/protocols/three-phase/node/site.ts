@@ -2,6 +2,7 @@
  * A site boots from its log and recovers (BHG §7.5), dispatches each input, and votes on transactions whose locks have
  * become available.
  */
+import { EMPTY_TABLE } from '#base/key-table.ts';
 import { sequence } from '#base/sequence.ts';
 import type { Env, Input, Millis, NodeId, Step } from '#model/protocol.ts';
 import { ballotOf, roundOf } from '#protocols/shared/ballots/node/ballot.ts';
@@ -49,7 +50,7 @@ import {
 
 type Result = Step<SiteState, Message, SiteDurable>;
 
-const BLANK: SiteDurable = { kind: 'server', entries: {}, endings: sequence(), store: {} };
+const BLANK: SiteDurable = { kind: 'server', entries: {}, endings: sequence(), store: EMPTY_TABLE };
 
 export function bootSite(env: Env, durable: SiteDurable | null, clock: Millis): Result {
   const disk = durable ?? BLANK;

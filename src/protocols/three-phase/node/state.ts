@@ -2,6 +2,7 @@
  * The state, disk and messages of three-phase commit (Skeen, "Nonblocking Commit Protocols"; Bernstein, Hadzilacos,
  * Goodman, §7.5; Keidar and Dolev for E3PC). Plain data.
  */
+import type { KeyTable } from '#base/key-table.ts';
 import type { Sequence } from '#base/sequence.ts';
 import type { Env, NodeId } from '#model/protocol.ts';
 import { ballotOf, type Ballot } from '#protocols/shared/ballots/node/ballot.ts';
@@ -80,7 +81,7 @@ export interface SiteDurable {
   readonly kind: 'server';
   readonly entries: { readonly [tid: TransactionId]: Entry };
   readonly endings: Sequence<DecisionRecord | null>;
-  readonly store: Store;
+  readonly store: KeyTable<string>;
 }
 
 /** What a site can wait for, with the minimum and maximum wait in multiples of the timeout. */

@@ -1,4 +1,5 @@
 /** Three-phase commit step by step: each file under `testdata/steps` has choices and their effects. */
+import { toObject } from '#base/key-table.ts';
 import { readdirSync } from 'node:fs';
 import { test } from 'vitest';
 import { items } from '#base/sequence.ts';
@@ -49,7 +50,7 @@ function diskText({ entries, endings, store }: SiteDurable): string {
   const ended = items(endings).flatMap((ending) =>
     ending === null ? [] : [`${ending.tid} ${ending.outcome}${ending.why === null ? '' : ` (${ending.why})`}`],
   );
-  return [...Object.values(entries).map(entryText), ...ended, JSON.stringify(store)].join(', ');
+  return [...Object.values(entries).map(entryText), ...ended, JSON.stringify(toObject(store))].join(', ');
 }
 
 function entryText({ tid, state, elected, attempt, up }: Entry): string {

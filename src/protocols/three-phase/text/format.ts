@@ -3,6 +3,7 @@
  * ['n1', 'n2'], ops: 'put x 1' }], decided: { 'c1.1': 'commit' } }`. An undecided transaction is in state w, p or pa.
  * `attempt` and `elected` are ranks such as '1.2'. `up` lists the sites considered up, and defaults to all of them.
  */
+import { tableOf } from '#base/key-table.ts';
 import { sequence } from '#base/sequence.ts';
 import type { Env, NodeId, Plain } from '#model/protocol.ts';
 import { ballotFrom, NO_BALLOT } from '#protocols/shared/ballots/node/ballot.ts';
@@ -48,7 +49,7 @@ export function format(disk: Plain, env: Env): SiteDurable {
     kind: 'server',
     entries: Object.fromEntries(entries.map((entry) => [entry.tid, entry])),
     endings,
-    store: store as Store,
+    store: tableOf(store as Store),
   };
 }
 
@@ -64,7 +65,7 @@ function readEntry(item: Plain, store: Store, env: Env): Entry {
   check(state === 'w' || state === 'p' || state === 'pa', 'notAState', state);
   const sites = readSites(item['sites'] ?? [...env.servers], env);
   const ops = typeof text === 'string' && text.trim() !== '' ? parseTransaction(text).ops : [];
-  const done = execute(store, ops);
+  const done = execute(tableOf(store), ops);
   const { writes, reads } = done.how === 'executed' ? done : { writes: {}, reads: {} };
   const elected = readRank(item['elected'], env, firstRank(env));
   const tid = readTid(item['tid'], env);

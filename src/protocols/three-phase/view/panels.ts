@@ -1,4 +1,5 @@
 /** The panels of three-phase commit: recent transactions as lanes, which guarantees hold, and the tables. */
+import { toObject } from '#base/key-table.ts';
 import { joinPhrases, withLabel, withRemark } from '#base/prose.ts';
 import { items } from '#base/sequence.ts';
 import type { Language } from '#model/language.ts';
@@ -231,14 +232,17 @@ function locksPanel(world: SiteWorld, strings: ViewStrings): TablePanel {
 function sitesPanel({ nodes }: SiteWorld, strings: ViewStrings): TablePanel {
   const rows: Rows = Object.entries(nodes).flatMap(([node, record]) => {
     if (latestOf(record) === null) return [];
-    const { entries, endings, store } = writtenOf(record) ?? { entries: {}, endings: { chunks: [] }, store: {} };
+    const { entries, endings, store } = writtenOf(record) ?? { entries: {}, endings: { chunks: [] }, store: null };
     const undecided = Object.values(entries).map(({ tid, state }) => `${tid} ${strings.states[state]}`);
     const decided = endings.chunks
       .flat()
       .flatMap((ending) => (ending === null ? [] : [`${ending.tid} ${strings.outcomes[ending.outcome]}`]));
     const last = joinPhrases(decided.slice(-SHOWN));
     return [
-      { node, cells: [node, warning(undecided, strings), last || strings.none, contentsText(store, strings.none)] },
+      {
+        node,
+        cells: [node, warning(undecided, strings), last || strings.none, contentsText(toObject(store), strings.none)],
+      },
     ];
   });
   return tablePanel(strings, 'sites', ['site', 'undecided', 'decided', 'store'], rows);

@@ -1,4 +1,5 @@
 /** Three-phase commit on the stage: each site's data and locks, and how far the transaction on screen has come. */
+import { toObject } from '#base/key-table.ts';
 import { at } from '#base/sequence.ts';
 import type { Label, NodeSummary } from '#model/stage-view.ts';
 import type { Language } from '#model/language.ts';
@@ -40,7 +41,7 @@ export const threePhaseStageView = defineStageView<State, Message, Durable, Thre
       const server = {
         id,
         record,
-        store: latest?.store ?? {},
+        store: toObject(latest?.store),
         open: entries,
         shown,
         isCoordinator: shown?.sites[0] === id,

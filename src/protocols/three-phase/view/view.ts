@@ -2,6 +2,7 @@
  * The view of three-phase commit: each site's role and votes, and message labels. The text comes from a string
  * table.
  */
+import { toObject } from '#base/key-table.ts';
 import { joinPhrases, withLabel, withRemark } from '#base/prose.ts';
 import { items } from '#base/sequence.ts';
 import type { Language } from '#model/language.ts';
@@ -164,7 +165,7 @@ function diskFields({ entries, endings, store }: SiteDurable, strings: ViewStrin
   return titled(strings.fields, 'disk', {
     undecided: Object.values(entries).map(entryText).join(' · ') || none,
     decided: `${decided.length > SHOWN ? '… ' : ''}${shown.join(' · ')}` || none,
-    store: contentsText(store, none),
+    store: contentsText(toObject(store), none),
   });
 }
 
@@ -208,7 +209,7 @@ export const threePhaseReport = (record: NodeRecord<State, Durable>): { readonly
         { held: held.map(({ tid }) => tid), waiting: waiting.map(({ tid }) => tid) },
       ]),
     ),
-    store: (state ?? disk)?.store ?? {},
+    store: toObject((state ?? disk)?.store),
   };
 };
 

@@ -1,4 +1,5 @@
 /** What clients see and disks hold with each correction, and without it. */
+import { toObject } from '#base/key-table.ts';
 import twoPhase from '#protocols/two-phase/index.ts';
 import { correctionPair, planResults, type PlanResults } from '#testing/correction-pair.ts';
 import { describe, expect, test } from 'vitest';
@@ -187,7 +188,7 @@ describe('a takeover in Paxos Commit', { tags: 'slow' }, () => {
   ])('commits with %s of latency: %s', (latency, rest) => {
     const plan = `${WRITE}; 145ms latency ${latency}; 145ms crash n1; ${rest}`;
     const { fixed, old } = correctionPair(twoPhase, 'takeovers-wait-longer', plan, parts);
-    expect([lockedKeys(fixed), stateOf(fixed, 'n2').store, fixed.violated]).toEqual([[], { x: '1' }, []]);
+    expect([lockedKeys(fixed), toObject(stateOf(fixed, 'n2').store), fixed.violated]).toEqual([[], { x: '1' }, []]);
     expect(lockedKeys(old)).toEqual(['x', 'y']);
   });
 

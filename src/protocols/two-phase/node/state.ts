@@ -2,6 +2,7 @@
  * The state, disks and messages of two-phase commit. All of it is plain data. The invariants hold while all rules are
  * on.
  */
+import { tableOf } from '#base/key-table.ts';
 import type { Table } from '#base/table.ts';
 import type { Env, NodeId } from '#model/protocol.ts';
 import type { Ballot } from '#protocols/shared/ballots/node/ballot.ts';
@@ -215,7 +216,7 @@ export const NEW_DISK = {
   /** Old records are dropped, but never those of a transaction that is still open here. */
   log: [] as readonly LogRecord[],
   /** The committed store. */
-  store: {} as Store,
+  store: tableOf<string>({}),
   /** Transactions that have finished at this participant. Late messages about them change nothing. */
   finished: [] as Recent<ParticipantOutcome>,
   /** Covers every transaction whose record was dropped. Their clients have all begun later operations. */

@@ -1,4 +1,5 @@
 /** Two-phase commit step by step: each file under `testdata/steps` has choices and their effects. */
+import { toObject } from '#base/key-table.ts';
 import type { Plain } from '#model/protocol.ts';
 import type { NodeRecord } from '#model/world.ts';
 import { operationsText } from '#protocols/shared/transactions/node/operation-text.ts';
@@ -33,7 +34,7 @@ function nodeLine({ status, state, durable, unsynced, error }: NodeRecord<State,
   if (state?.kind === 'client' || durable?.kind === 'client') return `client ${status}`;
   const disk = (unsynced.at(-1) ?? durable) as Extract<Durable, { kind: 'server' }> | null;
   const log = (disk?.log ?? []).map(({ kind, tid }) => `${kind}(${tid})`).join(' ');
-  const store = JSON.stringify(state?.store ?? disk?.store ?? {});
+  const store = JSON.stringify(toObject(state?.store ?? disk?.store));
   if (state === null) return `${status}, on disk: ${log} ${store}${error === null ? '' : ` ${error}`}`;
   const shares = Object.values(state.participating)
     .map(({ tid, phase }) => `${tid} ${phase}`)

@@ -1,4 +1,5 @@
 /** Tests for commands, starting disks, settings and duplicate requests. */
+import { toObject } from '#base/key-table.ts';
 import { initialWorld } from '#kernel/initial-world.ts';
 import { apply } from '#kernel/kernel.ts';
 import { play } from '#kernel/replay.ts';
@@ -30,7 +31,8 @@ function end(scenario: Partial<Scenario>, plan: string, moments = 10_000) {
   return [...play(twoPhase, full, clockScheduler(full), moments)].at(-1)!.world;
 }
 
-const store = (world: ReturnType<typeof end>, node: string) => (world.nodes[node]!.state as ServerState).store;
+const store = (world: ReturnType<typeof end>, node: string) =>
+  toObject((world.nodes[node]!.state as ServerState).store);
 
 test('operator commands and transactions round-trip through parse and print', () => {
   for (const text of twoPhaseCommands.examples) expect(twoPhaseCommands.print(twoPhaseCommands.parse(text))).toBe(text);

@@ -3,10 +3,11 @@
  * to a no vote only at PREPARE, so that an abort costs what the R* paper's table says. WORK and WORKED are counted
  * separately, because the literature's 4N messages start at PREPARE.
  */
+import type { KeyTable } from '#base/key-table.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { release, request, waitOf, waitsFor, WAKE_BATCH } from '#protocols/shared/transactions/node/locks.ts';
 import { operationText } from '#protocols/shared/transactions/node/operation-text.ts';
-import { execute, keysOf, type Store, type TransactionId } from '#protocols/shared/transactions/node/operations.ts';
+import { execute, keysOf, type TransactionId } from '#protocols/shared/transactions/node/operations.ts';
 import { lacks } from './corrections.ts';
 import { mayHaveForgotten } from './forgetting.ts';
 import type { NoteParams } from './notes.ts';
@@ -58,7 +59,7 @@ export function work(turn: ServerTurn, waiting: Participation): void {
   turn.startTimer('prepare', txn.tid);
 }
 
-function executePart(store: Store, txn: Participation): Participation {
+function executePart(store: KeyTable<string>, txn: Participation): Participation {
   const result = execute(store, txn.ops);
   if (result.how === 'refused') return changedParticipation(txn, { phase: 'working', refusal: result.refusal });
   return changedParticipation(txn, { phase: 'working', writes: result.writes, reads: result.reads });

@@ -1,5 +1,5 @@
 /** Compares a client's heuristic command with what it does to the participant's disk, and with the response. */
-import { getOwn } from '#base/own.ts';
+import { tableOf, valueAt } from '#base/key-table.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { opOf } from '#protocols/shared/kit/node/command.ts';
 import type { HeuristicCommand } from '#protocols/two-phase/node/operator.ts';
@@ -40,7 +40,7 @@ export function observeHeuristics(
   );
   if (record === undefined && status === undefined) return known;
   const isApplied = record !== undefined || earlier === true;
-  const values = command.decision === 'commit' ? wanted?.writes : before.store;
+  const values = command.decision === 'commit' ? tableOf(wanted?.writes ?? {}) : before.store;
   const isAsAsked =
     record === undefined
       ? // A refusal may have been stored in a step that crashed before its response.
@@ -48,7 +48,7 @@ export function observeHeuristics(
       : earlier === undefined &&
         record.tid === wanted?.tid &&
         record.kind === command.decision &&
-        Object.keys(wanted.writes).every((key) => getOwn(disk!.store, key) === getOwn(values, key));
+        Object.keys(wanted.writes).every((key) => valueAt(disk!.store, key) === valueAt(values, key));
   const isTruthful = status === undefined || (status === 'ok') === isApplied;
   return {
     applied: { ...known.applied, [request]: isApplied },

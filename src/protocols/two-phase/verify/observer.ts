@@ -4,6 +4,7 @@
  * claims.
  */
 import { withField, withLast } from '#base/copies.ts';
+import { tableOf, type KeyTable } from '#base/key-table.ts';
 import { getOwn } from '#base/own.ts';
 import type { Observer } from '#model/property.ts';
 import type { Scenario } from '#model/trace.ts';
@@ -66,7 +67,7 @@ function initial({ disks }: Pick<Scenario, 'disks'>) {
   return {
     transactions: [] as readonly KnownTransaction[],
     /** The store after all committed transactions, each applied when it was decided. */
-    model: storesOn(disks),
+    model: tableOf(storesOn(disks)),
     /** A value that this event read or would overwrite, and that differs from the committed value. */
     odd: null as (Difference & { readonly tid: TransactionId; readonly node: NodeId }) | null,
     /** The keys that an operator's heuristic decision has written or unlocked. */
@@ -372,7 +373,7 @@ export function transactionOf({ transactions }: TwoPhaseObserved, tid: Transacti
 
 /** The first key, except for the `ignored` ones, for which the reads or writes differ from a serial execution. */
 function differs(
-  store: Store,
+  store: KeyTable<string>,
   ignored: readonly string[],
   { ops, reads, writes }: Omit<Voted, 'vote'>,
 ): Difference | null {

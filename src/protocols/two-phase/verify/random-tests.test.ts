@@ -1,4 +1,5 @@
 /** All properties hold under random faults, and the runs make progress. */
+import { toObject } from '#base/key-table.ts';
 import {
   checkRandomTest,
   consecutiveSeeds,
@@ -33,7 +34,7 @@ function storesIn({ nodes }: World): Store {
   return Object.assign(
     {},
     ...Object.values(nodes).map(({ state }) =>
-      (state as State).kind === 'server' ? (state as ServerState).store : {},
+      (state as State).kind === 'server' ? toObject((state as ServerState).store) : {},
     ),
   ) as Store;
 }
@@ -45,7 +46,7 @@ test(
     const results = sampleSeeds(30).map((seed) => {
       const result = expectSafe(twoPhase, randomTwoPhase(seed), seed);
       expect(restless(result.world), `seed ${seed}`).toEqual([]);
-      expect(storesIn(result.world), `seed ${seed}`).toEqual((result.observed as TwoPhaseObserved).model);
+      expect(storesIn(result.world), `seed ${seed}`).toEqual(toObject((result.observed as TwoPhaseObserved).model));
       return result;
     });
     expectReached(results, { Committed: 0.95, Aborted: 0.9, Blocked: 0.3 });

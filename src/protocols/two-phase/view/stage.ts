@@ -1,4 +1,5 @@
 /** Two-phase commit on the stage: the coordinator's decision, and each participant's data, locks and outcome. */
+import { toObject } from '#base/key-table.ts';
 import type { Label, NodeSummary } from '#model/stage-view.ts';
 import type { Language } from '#model/language.ts';
 import type { NodeId } from '#model/protocol.ts';
@@ -93,7 +94,7 @@ function summaryOf(
   const server = {
     id,
     record,
-    store: (state ?? disk)?.store ?? {},
+    store: toObject((state ?? disk)?.store),
     open: shares.filter((share) => !isDecided(share.phase)),
     shown: transaction && { tid, ops: transaction.ops, owners: timeline.owners },
     isCoordinator,

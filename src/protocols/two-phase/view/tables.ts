@@ -2,6 +2,7 @@
  * The tables: the disks, measured and expected costs, locks with their holders and waiting transactions, and the
  * stores.
  */
+import { toObject } from '#base/key-table.ts';
 import { groupBy } from '#base/maps.ts';
 import { joinPhrases, joinSentences, withRemark } from '#base/prose.ts';
 import type { TableCell, TablePanel } from '#model/panels.ts';
@@ -55,7 +56,7 @@ export function tables(
   });
   const stores: Rows = Object.entries(world.nodes).flatMap(([node, record]) => {
     const state = memoryOf(record);
-    const store = latestOf(record)?.store ?? {};
+    const store = toObject(latestOf(record)?.store);
     const owns = state === null ? Object.keys(store).length > 0 : participantsIn(state.env).includes(node);
     return owns ? [{ node, cells: [node, contentsText(store, none)] }] : [];
   });

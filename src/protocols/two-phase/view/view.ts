@@ -1,4 +1,5 @@
 /** The view of two-phase commit: which nodes coordinate, are in doubt or hold locks, and the message labels. */
+import { keyCount, toObject } from '#base/key-table.ts';
 import { joinPhrases, joinSentences } from '#base/prose.ts';
 import type { Language } from '#model/language.ts';
 import type { Field } from '#model/panels.ts';
@@ -147,7 +148,7 @@ function diskFields(
   return titled(strings.fields, 'disk', {
     log: recordsText(log, strings),
     unforced: recordsText(unforced, strings),
-    store: Object.keys(store).length === 0 ? strings.none : JSON.stringify(store),
+    store: keyCount(store) === 0 ? strings.none : JSON.stringify(toObject(store)),
     finished: joinPhrases(done) || strings.none,
     incarnation: incarnation === 0 ? undefined : String(incarnation),
   });
@@ -184,7 +185,7 @@ export const twoPhaseReport = (record: NodeRecord<State, Durable>): { readonly [
     inDoubt: Object.values(shares)
       .filter(({ phase }) => phase === 'prepared')
       .map(({ tid }) => tid),
-    store: latest.store,
+    store: toObject(latest.store),
     locks: state?.locks ?? {},
     coordinating: Object.fromEntries(
       Object.entries(state?.coordinating ?? {}).map(([tid, { phase, votes, acks }]) => [

@@ -1,3 +1,4 @@
+import { toObject } from '#base/key-table.ts';
 import type { NodeId } from '#model/protocol.ts';
 import type { World } from '#model/world.ts';
 import type { Decision, ServerDurable, ServerState } from '#protocols/two-phase/node/state.ts';
@@ -146,9 +147,9 @@ export const twoPhaseOracle: Oracle<TwoPhaseExpectation> = {
   *badge({ node, values, detail }, evidence, picture) {
     const { world } = evidence;
     const tid = Object.keys(decisionsBy(evidence)).find((one) => picture.id === `lanes-${one}`) ?? '';
-    const { store = {}, finished = [] } = storedAt<ServerDurable | null>(world, node) ?? {};
+    const { store, finished = [] } = storedAt<ServerDurable | null>(world, node) ?? {};
     const settled = values.filter(({ state }) => state === 'settled').map(({ text }) => text);
-    yield ['the values', settled, Object.entries(store).map(([key, value]) => `${key} = ${value}`)];
+    yield ['the values', settled, Object.entries(toObject(store)).map(([key, value]) => `${key} = ${value}`)];
     yield ['it voted yes', detail === 'voted yes', isPreparedOnDisk(world, node, tid)];
     const shown = values.flatMap(({ icon }) => (icon === 'yes' ? ['commit'] : icon === 'no' ? ['abort'] : []))[0];
     if (node !== COORDINATOR) yield ['the outcome', shown, finished.find(([other]) => other === tid)?.[1]];

@@ -1,3 +1,4 @@
+import { tableOf } from '#base/key-table.ts';
 import { withWorkload } from '#protocols/shared/client/text/workload.ts';
 import { expect, test } from 'vitest';
 import { parseTransaction, transactionCommands } from '#protocols/shared/transactions/text/commands.ts';
@@ -6,7 +7,7 @@ import { nameOf, numberIn, numberOf, ownerOf, participantsOf, shareOf } from './
 import { workloadTransaction } from './service.ts';
 
 const language = withWorkload(transactionCommands);
-const run = (store: Store, text: string) => execute(store, parseTransaction(text).ops);
+const run = (store: Store, text: string) => execute(tableOf(store), parseTransaction(text).ops);
 
 test('transactions round-trip through parse and print', () => {
   for (const text of language.examples) expect(language.print(language.parse(text))).toBe(text);

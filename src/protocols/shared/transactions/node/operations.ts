@@ -2,6 +2,7 @@
  * Multi-key transactions: their operations, how they execute, and their all-or-nothing specification. Nodes use the
  * same function for their share of a transaction as the checker uses for the whole.
  */
+import { tableOf, valueAt, withValue, type KeyTable } from '#base/key-table.ts';
 import { getOwn, setOwn } from '#base/own.ts';
 import { isEmpty } from '#base/table.ts';
 import type { Spec } from '#model/spec.ts';
@@ -51,12 +52,12 @@ export function isTransaction(command: Plain): command is Transaction {
 export const NOTHING: Store = {};
 
 /** Executes operations in order, each seeing the writes of earlier ones. The store is not modified. */
-export function execute(store: Store, ops: readonly Operation[]): Executed {
+export function execute(store: KeyTable<string>, ops: readonly Operation[]): Executed {
   const writes: { [key: string]: string } = {};
   const reads: { [key: string]: string | null } = {};
   for (const operation of ops) {
     const { key } = operation;
-    const found = getOwn(writes, key) ?? getOwn(store, key) ?? null;
+    const found = getOwn(writes, key) ?? valueAt(store, key) ?? null;
     if (operation.op === 'get') setOwn(reads, key, found);
     else if (operation.op === 'put') setOwn(writes, key, operation.value);
     else {
@@ -77,8 +78,10 @@ function sumOf(found: string | null, amount: number): number | null {
 }
 
 /** Returns the store with the writes applied. */
-export function applyWrites(store: Store, writes: Store): Store {
-  return isEmpty(writes) ? store : { ...store, ...writes };
+export function applyWrites(store: KeyTable<string>, writes: Store): KeyTable<string> {
+  let next = store;
+  for (const key in writes) next = withValue(next, key, writes[key]!);
+  return next;
 }
 
 /** Merges the reads of two participants. Most participants read nothing, so that case avoids a copy. */
@@ -110,8 +113,10 @@ export const transactionSpec: Spec = {
   given: storesOn,
   apply(state, command) {
     if (!isTransaction(command)) return [state, null];
-    const done = execute(state as Store, command.ops);
-    return done.how === 'refused' ? [state, null] : [applyWrites(state as Store, done.writes), done.reads];
+    const store = state as Store;
+    const done = execute(tableOf(store), command.ops);
+    if (done.how === 'refused') return [store, null];
+    return [isEmpty(done.writes) ? store : { ...store, ...done.writes }, done.reads];
   },
   touches: (command) => (isTransaction(command) ? keysOf(command.ops) : []),
   reads: (command) => !isTransaction(command) || readsOnly(command.ops),
