@@ -1,6 +1,7 @@
 /** The table of benchmarks. To add one, write a module that exports `full` and `summary`, and list it here. */
 import { PLANTED_BUGS } from '#testing/planted-bugs.ts';
 import type { Result } from './figures.ts';
+import { CASES } from './growth/cases.ts';
 import { KNOWN_BUGS } from './known-bugs.ts';
 
 /** `cases` are those of the part's cases that are to be measured. */
@@ -121,6 +122,13 @@ export const PARTS: readonly Part[] = [
     name: 'placement',
     description: 'speed, memory and balance of the placement schemes',
     load: () => import('./placement.ts'),
+  },
+  {
+    name: 'growth',
+    description: 'growth of processor time of every command and library function, for ten times as much input',
+    needsBuild: true,
+    cases: [...CASES.keys()],
+    load: () => import('./growth/growth.ts'),
   },
   {
     name: 'dedup',

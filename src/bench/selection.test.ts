@@ -39,6 +39,12 @@ describe('selectParts', () => {
     expect(select('bugs', 'persist')).toEqual({ type: 'error', text: expect.stringContaining('persist-members') });
   });
 
+  it('selects a case of growth, or a group of them', () => {
+    expect(selectParts(['growth', 'place/', 'fuzz/plan'], PARTS)).toMatchObject({
+      parts: [{ name: 'growth', cases: ['fuzz/plan', 'place/keys', 'place/nodes'] }],
+    });
+  });
+
   it.each(['serach', 'persist-members', '--full', ''])('rejects "%s" and lists the valid names', (arg) => {
     expect(select('kernel', arg)).toEqual({
       type: 'error',

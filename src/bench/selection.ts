@@ -15,14 +15,19 @@ export function selectParts(args: readonly string[], parts: readonly Part[]): Se
   if (args.some((arg) => HELP_FLAGS.includes(arg))) return { type: 'help', text: formatHelp(parts) };
   const selected = parts.filter(({ name, onlyByName }) => args.includes(name) || (args.includes(ALL) && !onlyByName));
   const names = [...parts.map(({ name }) => name), ALL, ...selected.flatMap(({ cases = [] }) => cases)];
-  const unknown = args.find((arg) => !names.includes(arg));
+  const unknown = args.find((arg) => !names.some((name) => isNamed(name, arg)));
   if (unknown !== undefined)
     return { type: 'error', text: `Unknown benchmark "${unknown}". Valid names: ${names.join(', ')}.` };
   return { type: 'run', mode: 'full', parts: selected.map((part) => withNamedCases(part, args)) };
 }
 
+/** An argument that ends in a slash names all cases that begin with it. */
+function isNamed(name: string, arg: string): boolean {
+  return arg.endsWith('/') ? name.startsWith(arg) : name === arg;
+}
+
 function withNamedCases(part: Part, args: readonly string[]): Part {
-  const cases = part.cases?.filter((name) => args.includes(name)) ?? [];
+  const cases = part.cases?.filter((name) => args.some((arg) => isNamed(name, arg))) ?? [];
   return cases.length === 0 ? part : { ...part, cases };
 }
 
@@ -34,6 +39,7 @@ function formatHelp(parts: readonly Part[]): string {
     '  npm run bench -- NAME [NAME…]  run the named parts in full',
     `  npm run bench -- ${ALL}           run every part in full`,
     '  npm run bench -- bugs BUG      measure one bug, named by its correction',
+    '  npm run bench -- growth CASE   measure one case, such as run/raft/keys, or a group, such as run/raft/',
     '  npm run bench -- --list        show this list',
     '',
     'Parts:',
