@@ -4,7 +4,7 @@ import type { Setup } from '#app/play/repeat/counterpart.ts';
 import { nodeFaults } from '#app/play/faults/faults.ts';
 import { allRepairsAt } from '#app/play/faults/heal.ts';
 import { routeAction, sendTyped } from '#app/play/requests/send.ts';
-import { foundersOf } from '#app/play/start/cluster-size.ts';
+import { foundersOf } from '#app/play/start/founders.ts';
 import { controllerOf } from '#app/play/stepping/controller.ts';
 import { nextRound } from '#app/play/stepping/step-round.ts';
 import type { Branch } from '#app/run/branch.ts';

@@ -7,7 +7,6 @@ import { momentOf } from '#app/state.ts';
 import type { Lab } from '#app/lab.ts';
 import { bootNodes } from '#app/run/boot-nodes.ts';
 import { inSlices } from '#hosts/event-loop.ts';
-import { playVariation } from './plain-run.ts';
 import { isVariation, varied } from './variation.ts';
 
 /** The guided run as it was opened, and the time at which it ends. */
@@ -26,7 +25,9 @@ export async function performAction(lab: Lab, does: string, { trace, until }: Gu
   }
   const { plugin, scenarioId } = lab.store.getState();
   const scenario = varied(trace.scenario, does);
-  const played = trace.script.length === 0 ? null : await inSlices(playVariation({ plugin, trace, until }, does));
+  // Repeating actions takes much code, which the guides of the first load do not need.
+  const repeat = async () => inSlices((await import('./plain-run.ts')).playVariation({ plugin, trace, until }, does));
+  const played = trace.script.length === 0 ? null : await repeat();
   const again: Trace = {
     version: 1,
     scenario,

@@ -3,7 +3,8 @@ import { replay } from '#kernel/replay.ts';
 import { printPlan } from '#model/text.ts';
 import multiPaxos from '#protocols/multi-paxos/index.ts';
 import ring from '#protocols/ring/index.ts';
-import { foundersOf, withClusterSize } from './cluster-size.ts';
+import { withClusterSize } from './cluster-size.ts';
+import { foundersOf } from './founders.ts';
 
 test('a resized ring keeps its keys, its spare server and the plan to add it', () => {
   const { scenario } = ring.scenarios.find(({ id }) => id === 'add-a-server')!;

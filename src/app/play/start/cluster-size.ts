@@ -5,15 +5,9 @@ import type { NodeId, Plain } from '#model/protocol.ts';
 import { formerSettings } from '#model/scenario-preset.ts';
 import type { Planned, Scenario } from '#model/trace.ts';
 import { LIMITS } from '#model/world.ts';
+import { foundersOf } from './founders.ts';
 import { actorsIn, regroup } from './regroup.ts';
 import { resized } from './resize.ts';
-
-export function foundersOf(plugin: ProtocolPlugin, scenario: Scenario): readonly NodeId[] {
-  const { servers } = scenario;
-  const listed = plugin.founders?.listedIn(scenario) ?? [];
-  const founders = servers.filter((id) => listed.includes(id));
-  return founders.length > 0 ? founders : servers;
-}
 
 interface SizeOptions {
   /** The number of servers, including the spare ones. */

@@ -1,5 +1,4 @@
 /** Adapts a scenario to a different number of servers, keeping the parts that still apply. */
-import { completeSettings } from '#kernel/initial-world.ts';
 import { replay } from '#kernel/replay.ts';
 import { withPlannedClients } from '#model/clients.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
@@ -50,9 +49,4 @@ function starts({ protocol }: ProtocolPlugin, scenario: Scenario): boolean {
   const length = scenario.servers.length + scenario.clients.length;
   const { nodes } = replay(protocol, { version: 1, scenario, script: [], length }).at(-1)!.world;
   return Object.values(nodes).every(({ error }) => error === null);
-}
-
-/** The node lists that follow from the protocol's settings. The user cannot resize them directly. */
-export function derivedNodes({ protocol }: ProtocolPlugin, config: Scenario['config']): readonly string[] {
-  return Object.keys(protocol.nodes?.(completeSettings(protocol, config)) ?? {});
 }

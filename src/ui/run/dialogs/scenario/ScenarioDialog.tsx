@@ -4,7 +4,7 @@
  * scenario.
  */
 import { openPaused } from '#app/play/scenarios/open-scenario.ts';
-import { derivedNodes } from '#app/play/start/resize.ts';
+import { derivedNodes } from '#app/play/start/founders.ts';
 import { controllerOf } from '#app/play/stepping/controller.ts';
 import type { ScenarioFile } from '#app/share/shared.ts';
 import { explain } from '#app/share/strings/strings.ts';
