@@ -66,6 +66,7 @@ const GROWTH = [
   '',
   '- A message about a key carries all its siblings, or all elements of its set, so the cost of a write grows with their number. On the hash ring, every write adds a sibling unless its client has read the key first.',
   '- The hash ring’s trees have a fixed number of leaves. Anti-entropy hashes and exchanges all keys under a leaf that has changed, which matters from a few thousand keys on.',
+  '- The sharded store never compacts its logs, and copies a group’s log for each new entry, which matters from several thousand entries on.',
 ].join('\n');
 
 const CRASHES = 'the server crashes with an error';
@@ -157,6 +158,29 @@ const MEASURED = [
   ['marks for servers that leave a pool or return', number(LOAD_LIMITS.healthMarks), 'later changes are only counted'],
 ];
 
+const SEARCH_GROWTH = [
+  'Checking a history takes about ten times as long for ten times as many operations, with these exceptions:',
+  '',
+  '- Checking linearizability is NP-complete. The search grows exponentially with the number of operations that overlap, and an operation of unknown outcome overlaps all later ones. Writes of unknown outcome to a register or a key do not count if nothing reads their value.',
+  '- The searches for sequential, causal and PRAM consistency cannot use real time or treat keys separately, so they suit only short histories.',
+].join('\n');
+
+const MEMORY = [
+  'The commands and the library stop before Node runs out of memory, once live data fills three quarters of its heap. To allow more, set `NODE_OPTIONS=--max-old-space-size=8000`.',
+  '',
+  table(
+    ['work', 'when the heap is nearly full'],
+    [
+      ['reading a history', 'refused'],
+      ['checking a history', 'the verdict is unknown, unless a violation has been found'],
+      [
+        'keeping every event of a run, as `--rounds`, `--html`, `ask`, `compare`, `trace` and `check` do',
+        'refused; `run` and `replay` alone keep no events of a long run',
+      ],
+    ],
+  ),
+].join('\n');
+
 export function limitsPage(): string {
   const heads = ['what', 'limit', 'when exceeded'];
   return page('Limits', 'The web page and the commands tell you when a limit is reached.', [
@@ -190,7 +214,7 @@ export function limitsPage(): string {
     },
     {
       title: 'Histories and traces',
-      text: table(heads, [
+      text: `${table(heads, [
         ...HISTORIES,
         ['events in a trace from another tool', number(TRACE_LIMITS.events), 'refused'],
         ['lines in one server log', number(TRACE_LIMITS.lines), 'refused'],
@@ -198,8 +222,9 @@ export function limitsPage(): string {
         ['a Mermaid diagram', `${number(MERMAID_LENGTH)} characters`, 'it ends early, and says where'],
         ['rounds in a saved message diagram', number(MOST_FIGURE_ROUNDS), 'refused; choose a shorter range'],
         ['an ITF export', `${number(ITF_LENGTH)} characters`, 'only the first states are exported'],
-      ]),
+      ])}\n\n${SEARCH_GROWTH}`,
     },
+    { title: 'Memory', text: MEMORY },
     {
       title: 'Placement',
       text:

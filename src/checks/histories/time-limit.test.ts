@@ -1,3 +1,4 @@
+import { runToEnd } from '#base/run-to-end.ts';
 import { afterEach, expect, test, vi } from 'vitest';
 import { Part } from '#checks/linearizability/part.ts';
 import { Search } from '#checks/linearizability/search.ts';
@@ -62,4 +63,13 @@ test('a wrong read does not make the check list the returns again and again, or 
   expect(checkText(wrongRead(200)).checkResult.firstBad).toEqual({ operation: 401, states: [200] });
   expect(returns).toHaveBeenCalledOnce();
   expect(new Set(exhaust.mock.contexts).size).toBe(1);
+});
+
+test('the time limit stops the list of a counter’s possible sums', () => {
+  const text = serial(...Array.from({ length: 20 }, () => 'info add 2'), 'read nil -> 3');
+  const check = (allowed: number) => {
+    const mustStop = (): boolean => allowed-- <= 0;
+    return runToEnd(answering(readHistory(text), { consistency: 'convergent' }, { mustStop })).checkResult.verdict;
+  };
+  expect([check(Infinity), check(10)]).toEqual([false, 'unknown']);
 });

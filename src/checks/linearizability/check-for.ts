@@ -38,7 +38,7 @@ export function* checkingFor(
       break;
     }
     const part = places.map((place) => operations[place]!);
-    const found = model.invariants![consistency]!(part, model.initial);
+    const found = model.invariants![consistency]!(part, model.initial, options.mustStop);
     if (found !== null && found !== 'unknown') violations.push({ ...found, place: places[found.place]! });
     isDecided &&= found !== 'unknown';
     lacksFinalRead ||= consistency === 'convergent' && finalReads(part).length === 0;

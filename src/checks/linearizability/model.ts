@@ -71,8 +71,12 @@ export interface Replay {
   state(): Plain;
 }
 
-/** Returns the violation that returned first, or null if there is none. */
-export type Invariant = (operations: readonly Operation[], initial: Plain) => Violation | null | 'unknown';
+/** Returns the violation that returned first, or null if there is none. A slow check asks `mustStop` as it goes. */
+export type Invariant = (
+  operations: readonly Operation[],
+  initial: Plain,
+  mustStop?: () => boolean,
+) => Violation | null | 'unknown';
 
 /**
  * Calls that all need the same value, and the calls that could produce it again. Once all of the latter have happened,

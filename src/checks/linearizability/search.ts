@@ -116,7 +116,7 @@ export class Search {
     for (let rank = firstCalls.length - 2; rank >= 0; rank--)
       firstCalls[rank] = Math.min(firstCalls[rank]!, firstCalls[rank + 1]!);
     this.firstCalls = firstCalls;
-    const { slots, width } = slotsOf(operations, this.optional);
+    const { slots, width } = slotsOf(operations, this.returns, this.optional);
     this.slots = slots;
     this.early = new NumberSets(width);
     this.spare = new NumberSets(this.optional.length);
@@ -146,7 +146,7 @@ export class Search {
 
   /** An estimate of the memory that the search holds, in bytes. */
   get bytes(): number {
-    return this.machine.bytes + 16 * this.listed;
+    return this.machine.bytes + 16 * this.listed + this.early.bytes + this.spare.bytes;
   }
 
   /** The order that was found, as indices of operations. */
@@ -343,17 +343,18 @@ export class Search {
 /** Assigns slots so that no two concurrent operations share one. */
 function slotsOf(
   operations: readonly Operation[],
+  returns: readonly number[],
   optional: readonly number[],
 ): { readonly slots: readonly number[]; readonly width: number } {
   const slots = operations.map(() => -1);
   for (const [slot, place] of optional.entries()) slots[place] = slot;
-  const busyUntil: number[] = [];
+  const free: number[] = [];
+  let width = 0;
+  let returned = 0;
   for (const [place, { call, return: end }] of operations.entries()) {
     if (end === null) continue;
-    const free = busyUntil.findIndex((until) => until < call);
-    const slot = free < 0 ? busyUntil.length : free;
-    busyUntil[slot] = end;
-    slots[place] = slot;
+    while (operations[returns[returned]!]!.return! < call) free.push(slots[returns[returned++]!]!);
+    slots[place] = free.pop() ?? width++;
   }
-  return { slots, width: busyUntil.length };
+  return { slots, width };
 }

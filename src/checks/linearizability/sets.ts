@@ -31,6 +31,10 @@ export class NumberSets {
     return next;
   }
 
+  get bytes(): number {
+    return this.members.length * this.width;
+  }
+
   size(set: number): number {
     return this.sizes[set]!;
   }

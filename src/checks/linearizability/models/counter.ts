@@ -67,7 +67,11 @@ const MOST_RANGES = 20_000;
 type Range = [low: number, high: number];
 
 /** As in Maelstrom, each final read is the sum of all acknowledged adds and of any subset of the others. */
-function convergent(operations: readonly Operation[], initial: Plain): Violation | null | 'unknown' {
+function convergent(
+  operations: readonly Operation[],
+  initial: Plain,
+  mustStop?: () => boolean,
+): Violation | null | 'unknown' {
   const invented = outOfBounds(operations, initial, false);
   const finals = finalReads(operations);
   if (finals.length === 0) return invented;
@@ -78,7 +82,7 @@ function convergent(operations: readonly Operation[], initial: Plain): Violation
   let sums: readonly Range[] = [[certain, certain]];
   for (const add of adds.filter((one) => !isCertain(one))) {
     sums = withDelta(sums, deltaOf(add));
-    if (sums.length > MOST_RANGES) return invented ?? 'unknown';
+    if (sums.length > MOST_RANGES || mustStop?.() === true) return invented ?? 'unknown';
   }
   const place = finals.find((read) => {
     const count = countOf(operations[read]!) as number;
