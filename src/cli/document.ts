@@ -5,6 +5,7 @@ import { violationText } from '#app/plugins/property-strings.ts';
 import { transcriptOf } from '#app/narration/rounds/transcript.ts';
 import { describeRulesOff, rulesOff } from '#app/narration/rules/rules-off.ts';
 import { nameRecordedOperations } from '#app/narration/verdicts/operation-names.ts';
+import { printRemark, type SavedRemark } from '#app/share/remark-lines.ts';
 import type { RunRecord } from '#library/record.ts';
 import type { RoundsResult } from '#library/types.ts';
 import { isOwnName, shortName } from '#model/own-name.ts';
@@ -25,16 +26,39 @@ interface Output {
   readonly earlyEnd: string | null;
   /** Null without `--rounds`. */
   readonly story: RoundsResult | null;
+  readonly remarks?: readonly SavedRemark[] | undefined;
 }
 
-/** Prints the result of the run and returns the exit code. */
-export function printReport(
-  context: Context,
+export interface Report {
+  readonly document: RunDocument;
+  /** It lacks the link. Null with `--json`. */
+  readonly text: string | null;
+  readonly hasFailed: boolean;
+}
+
+/** Prints the results of one run, or of all runs of a handout, and returns the exit code. `link` opens them all. */
+export function printReports(context: Context, reports: readonly Report[], link: string, title = ''): number {
+  const [first, ...next] = reports.map(({ document }) => document);
+  const failed = reports.flatMap(({ hasFailed }, index) => (hasFailed ? [index + 1] : []));
+  const { quote, run, checked } = cli.handout;
+  if (reports[0]!.text === null)
+    writeJson(context, { ...(title !== '' && { title }), ...first, ...(next.length > 0 && { next }), link });
+  else {
+    const heading = title === '' ? '' : `${headed('title', quote(title))}\n`;
+    const sections = reports.map(({ text }, index) => `\n${run(index + 1, reports.length)}\n${text}`);
+    const total = `\n${headed('runs', checked(reports.length, failed))}\n`;
+    const body = next.length === 0 ? heading + reports[0]!.text : (heading + sections.join('') + total).trimStart();
+    context.write(`${body}${headed('link', link)}\n`);
+  }
+  return failed.length > 0 ? EXIT.broken : EXIT.ok;
+}
+
+export function createReport(
   plugin: ProtocolPlugin,
   trace: Trace,
   record: RunRecord,
-  { link, headline, earlyEnd, story }: Output,
-): number {
+  { link, headline, earlyEnd, story, remarks = [] }: Output,
+): Report {
   const { scenario } = trace;
   const { violated, laws: properties, nothingToJudge, linearizable, undecided, lostWrites, states } = record.verdicts();
   const { now, leaders, committed, ...report } = record.report();
@@ -67,17 +91,18 @@ export function printReport(
     ...messageLimitOf(record),
     ...(earlyEnd !== null && { earlyEnd }),
     ...story,
+    ...(remarks.length > 0 && { remarks: remarks.map(printRemark) }),
     link,
   };
   const preface = off.length === 0 ? '' : `${describeRulesOff(off, LANGUAGE)}\n\n`;
-  if (headline === null) writeJson(context, document);
-  else
-    context.write(
-      (story === null ? '' : `${preface}${transcriptOf(story, LANGUAGE)}\n`) +
-        summary(plugin, trace, document, record, headline),
-    );
+  const told = story === null ? '' : `${preface}${transcriptOf(story, LANGUAGE)}\n`;
+  const text = headline && told + summary(plugin, trace, document, record, headline) + remarks.map(remarkLine).join('');
   const hasThrown = isOwnName(scenario.protocol) && record.threw !== null;
-  return violated.length > 0 || hasThrown ? EXIT.broken : EXIT.ok;
+  return { document, text, hasFailed: violated.length > 0 || hasThrown };
+}
+
+function remarkLine(remark: SavedRemark): string {
+  return `${headed('remark', printRemark({ ...remark, text: cli.handout.quote(remark.text) }))}\n`;
 }
 
 function messageLimitOf({ overflow, fullBuffer }: RunRecord): Pick<RunDocument, 'messageLimit'> {
@@ -97,7 +122,7 @@ function summary(
   record: RunRecord,
   headline: Headline,
 ): string {
-  const { events, now, leaders, committed, messages, forcedWrites, operations, link } = document;
+  const { events, now, leaders, committed, messages, forcedWrites, operations } = document;
   const { name, epoch } = pluginFor(plugin, scenario).strings[LANGUAGE];
   const cluster = plugin.strings[LANGUAGE].cluster?.(scenario);
   const checksResponses = plugin.protocol.attached !== undefined || plugin.measurable?.wrongAnswers !== undefined;
@@ -133,7 +158,6 @@ function summary(
     ...propertyLines(isCheckedByProperties ? { ...document, undecided: null } : document).map(named),
     ...lostWriteLines(document, record),
     ...hintsFor(plugin, scenario, document, record).map((hint) => headed('hint', hint)),
-    headed('link', link),
   ]
     .map((line) => `${line}\n`)
     .join('');

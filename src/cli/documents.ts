@@ -11,7 +11,7 @@ export interface RunDocument
   extends
     RunReport,
     PropertyStates,
-    Partial<RoundsResult>,
+    Partial<Omit<RoundsResult, 'notes'>>,
     Pick<RunResult, 'nothingToJudge' | 'linearizable' | 'undecided' | 'lostWrites' | 'withoutEffect'> {
   readonly protocol: string;
   readonly events: number;
@@ -25,7 +25,11 @@ export interface RunDocument
   readonly nodes: RunResult['servers'];
   /** For each property and the guaranteed consistency model: 'holds', 'unjudged', or when and how it was violated. */
   readonly laws: { readonly [property: string]: string };
-  /** The fragment of a link to this run. */
+  /** These three are present only if the run has them. Only `replay` has `next`. */
+  readonly title?: string;
+  readonly remarks?: readonly string[];
+  readonly next?: readonly RunDocument[];
+  /** The fragment of a link to this run, with its title, remarks and further runs. */
   readonly link: string;
 }
 

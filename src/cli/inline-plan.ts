@@ -11,7 +11,10 @@ export function isInlinePlan(value: string): boolean {
   return (
     words.length > 1 &&
     !/\.(?:txt|plan)$/i.test(value) &&
-    (/^\d/.test(words[0]!) || words.some(isVerb) || /^(?:isolate|reconnect|kill)$/.test(words[0]!))
+    (/^\d/.test(words[0]!) ||
+      words.some(isVerb) ||
+      /^(?:isolate|reconnect|kill)$/.test(words[0]!) ||
+      words.slice(0, 2).includes('remark'))
   );
 }
 

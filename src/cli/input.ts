@@ -3,6 +3,10 @@ import { protocolOfTable } from '#app/play/start/table/protocol.ts';
 import { fileKindOf, isConfigFile } from '#app/site/files/files.ts';
 import { decodeLink } from '#app/share/codec.ts';
 import { readFile } from '#app/share/file.ts';
+import { handoutIn } from '#app/share/handout-file.ts';
+import { handoutInLink } from '#app/share/handout-link.ts';
+import type { HandoutProblem, ListedHandout } from '#app/share/handout.ts';
+import { splitRemarks, type PlanWithRemarks } from '#app/share/plan-remarks.ts';
 import type { Opened } from '#app/share/shared.ts';
 import { shareStrings } from '#app/share/strings/strings.ts';
 import { splitLines } from '#base/lines.ts';
@@ -64,10 +68,27 @@ export type Whole = Extract<Opened, { readonly plugin: object }> & {
   readonly file?: string;
   /** The servers' names in the file, if it is a table of logs or votes. */
   readonly names?: readonly string[];
+  /** Set if the link or file has a title, remarks or further runs. */
+  readonly handout?: ListedHandout | HandoutProblem | undefined;
 };
 
-/** Opens a link or file. Throws BadInput if it cannot be loaded. A table is read as a start of `plugin`, if that is given. */
-export async function openScenario(context: Context, word: string, plugin?: ProtocolPlugin): Promise<Whole> {
+/** Opens a link or file for a command that uses only one run. Throws BadInput if it cannot be loaded. */
+export async function openScenario(context: Context, word: string): Promise<Whole> {
+  const whole = await openInput(context, word);
+  warnOfOtherRuns(context, whole);
+  return whole;
+}
+
+export function warnOfOtherRuns(context: Context, input: Whole | undefined): void {
+  const handout = input?.handout;
+  if (handout === undefined) return;
+  if ('problem' in handout) context.warn(cli.handout.onlyOwnRun(handout.problem[LANGUAGE]));
+  else if (handout.own === null) context.warn(cli.handout.onlyOwnRun(cli.handout.otherRun));
+  else if (handout.runs.length > 1) context.warn(cli.handout.leftOut(handout.own + 1, handout.runs.length));
+}
+
+/** Like `openScenario`, but leaves further runs to the caller. A table is read as a start of `plugin`, if that is given. */
+export async function openInput(context: Context, word: string, plugin?: ProtocolPlugin): Promise<Whole> {
   const whole = await readScenario(context, word, plugin?.startModel && plugin.protocol.name);
   for (const line of await describeStart(whole.plugin, whole.shared)) context.warn(line);
   const { scenario } = whole.shared.trace;
@@ -94,12 +115,17 @@ async function readScenario(context: Context, word: string, protocol: string | u
     if (likely !== null)
       return { ...(await openTable(plugins, protocol ?? likely, text, word)), loadError: null, file: text };
     refuseOtherKinds(word, text, 'run');
-    return { ...requireLoaded(word, await readFile(plugins, text)), file: text };
+    return {
+      ...requireLoaded(word, await readFile(plugins, text)),
+      file: text,
+      handout: (await handoutIn(text)) ?? undefined,
+    };
   }
   const whole = requireLoaded(word, await decodeLink(plugins, text ?? word));
   warnOfUnreadParts(context, text ?? word, whole);
   const about = noteInWebPage(text ?? '');
-  return { ...whole, shared: { ...whole.shared, ...(about !== '' && { about }) }, link: text ?? word };
+  const shared = { ...whole.shared, ...(about !== '' && { about }) };
+  return { ...whole, shared, link: text ?? word, handout: (await handoutInLink(text ?? word)) ?? undefined };
 }
 
 /** A wrapped link is easier to give in a file or on standard input than as an argument. */
@@ -122,8 +148,12 @@ export function requireLoaded(word: string, answer: Opened): Whole {
 /** Like `openScenario`, but rejects a link or file that contains only a scenario and no run. */
 export async function openRun(context: Context, word: string): Promise<Whole> {
   const whole = await openScenario(context, word);
-  if (whole.shared.trace.length === 0) throw refused(word, cli.wrong.noRun);
+  requireEvents(word, whole);
   return whole;
+}
+
+export function requireEvents(word: string, { shared }: Whole): void {
+  if (shared.trace.length === 0) throw refused(word, cli.wrong.noRun);
 }
 
 /** Warns about the later fixes that a link or file of an old format runs without. */
@@ -143,7 +173,15 @@ function readPlanFile(context: Context, path: string): readonly string[] {
   return splitLines(withoutFences(text));
 }
 
-/** Returns the lines of a plan, which may be empty. `value` is the name of a file, or else the plan itself. */
+/** Reads a plan, which may be empty. `value` is the name of a file, or else the plan itself. */
+export function readPlan(context: Context, value: string): PlanWithRemarks {
+  const isInline = isInlinePlan(value) && isMissing(context, value);
+  return splitRemarks(isInline ? splitInlinePlan(value) : readPlanFile(context, value));
+}
+
+/** Like `readPlan`, for a command that has no use for remarks. */
 export function planIn(context: Context, value: string): readonly string[] {
-  return isInlinePlan(value) && isMissing(context, value) ? splitInlinePlan(value) : readPlanFile(context, value);
+  const { plan, remarks } = readPlan(context, value);
+  if (remarks.length > 0) context.warn(cli.handout.ignoredInPlan(remarks.length));
+  return plan;
 }

@@ -1,4 +1,5 @@
 /** Checks and saves the files that commands write. */
+import { handoutInFile } from '#app/share/handout-file.ts';
 import { BadInput, type Context } from './command.ts';
 import { fileProblem } from './file-text.ts';
 import { cli } from './strings/strings.ts';
@@ -41,13 +42,13 @@ export function checkOutputs(context: Context, flags: OutputFlags, { others = []
  * Whether a scenario or a run is still whole after the lab has read it, applied the flags in `changes` and written it
  * again. That drops comments in the plan, the second run of a comparison, and any text around the JSON. A flag edits a
  * scenario as the user asked, but it replaces a recording with another run, and `--plan` replaces a whole plan. Only
- * a measured run keeps its duration.
+ * a measured run keeps its duration, and only other runs keep their remarks.
  */
 export function survivesRewriting(text: string, changes: readonly string[], isMeasured = false): boolean {
   try {
     const { consensusLab, comparison, measure, plan = [], script = [], length = script.length } = JSON.parse(text);
     if (consensusLab === undefined || comparison !== undefined || (length > 0 && changes.length > 0)) return false;
-    if (measure !== undefined && !isMeasured) return false;
+    if (isMeasured ? handoutInFile(text) !== null : measure !== undefined) return false;
     if (plan.length > 0 && changes.includes('plan')) return false;
     return !plan.some((line: string) => /(?:^|\s)#/.test(line));
   } catch {

@@ -11,7 +11,7 @@ import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Millis } from '#model/protocol.ts';
 import type { Scenario } from '#model/trace.ts';
 import { BadInput, listedProtocols, pluginOf, pluginsOf, type Context } from './command.ts';
-import { isLink, openScenario, warnOfOldFormat } from './input.ts';
+import { isLink, openInput, warnOfOldFormat, type Whole } from './input.ts';
 import { isCodeFile } from './own-file.ts';
 import { findPreset, presetAt, refuseScenario, type FoundPreset } from './presets.ts';
 import { recordingIn, scenarioForNewRun, type Recording } from './recording.ts';
@@ -26,8 +26,8 @@ export interface Base {
   readonly plugin: ProtocolPlugin;
   readonly parts: ScenarioParts;
   readonly until: Millis;
-  /** A file's description. */
-  readonly about?: string | undefined;
+  /** The link or file. The caller must keep its further runs, or warn of them. */
+  readonly input?: Whole | undefined;
   /** A file's own scenario. */
   readonly opened?: Scenario;
   readonly formerCode?: FormerCode | undefined;
@@ -74,7 +74,7 @@ async function baseNamed(context: Context, name: string, protocol?: string): Pro
 }
 
 async function baseInFile(context: Context, name: string, plugin: ProtocolPlugin | undefined): Promise<Base> {
-  const opened = await openScenario(context, name, plugin);
+  const opened = await openInput(context, name, plugin);
   const recording = recordingIn(opened);
   if (recording === undefined) warnOfOldFormat(context, opened);
   return {
@@ -84,7 +84,7 @@ async function baseInFile(context: Context, name: string, plugin: ProtocolPlugin
     recording,
     formerCode: opened.formerCode,
     names: opened.names,
-    about: opened.shared.about,
+    input: opened,
   };
 }
 

@@ -7,6 +7,7 @@ import { MAX_STORED_MB } from '#app/run/stored-size.ts';
 import { MAX_TYPED_ENTRIES } from '#app/play/start/draft.ts';
 import { FILE_LIMIT } from '#app/share/file.ts';
 import { LINK_LIMITS } from '#app/share/codec.ts';
+import { REMARK_LIMITS } from '#app/share/remark-lines.ts';
 import {
   MAX_CONFIG_BYTES,
   MAX_FILE_SERVERS,
@@ -181,6 +182,31 @@ const MEMORY = [
   ),
 ].join('\n');
 
+const LINKS = [
+  ['length of a link', `${number(LINK_LIMITS.safe)} characters`, 'the page warns that the link is long'],
+  ['length of a long link', `${number(LINK_LIMITS.long)} characters`, 'the page offers a web page or a file instead'],
+  [
+    'runs in one link or file, remarks per run, and characters in a title',
+    `${REMARK_LIMITS.runs}, ${REMARK_LIMITS.remarks} and ${REMARK_LIMITS.title}`,
+    'only the first run opens, without its remarks',
+  ],
+  ['decompressed size of a link', `${number(LINK_LIMITS.inflated)} bytes`, 'refused'],
+  [
+    'entries in an initial log',
+    `${number(MAX_INITIAL_ENTRIES)}, or ${number(MAX_TYPED_ENTRIES)} in the editor`,
+    'refused',
+  ],
+  [
+    'the same for a search of `ask`',
+    `${number(MAX_SEARCHED_ENTRIES.perLog)}, and ${number(MAX_SEARCHED_ENTRIES.total)} in all; ${MAX_LISTED_ENTRIES} uncommitted without a question`,
+    'the search is refused',
+  ],
+  ['entries before the end of a Raft log', number(MAX_SNAPSHOT_INDEX), 'refused'],
+  ['a run or scenario', `${number(FILE_LIMIT)} characters`, 'refused'],
+  ['any file', `${number(LARGEST_FILE / 1_000_000)} MB`, 'refused before it is read, or while it is unpacked'],
+  ['nesting depth in a link, scenario, history or trace', `${MAX_NESTING} levels`, 'refused'],
+];
+
 export function limitsPage(): string {
   const heads = ['what', 'limit', 'when exceeded'];
   return page('Limits', 'The web page and the commands tell you when a limit is reached.', [
@@ -190,28 +216,7 @@ export function limitsPage(): string {
     { title: 'Attached programs', text: table(heads, ATTACHED) },
     { title: 'Balancer configurations', text: table(heads, CONFIGURATIONS) },
     { title: 'The storage pipeline page', text: table(heads, PIPELINE) },
-    {
-      title: 'Links and files',
-      text: table(heads, [
-        ['length of a link', `${number(LINK_LIMITS.safe)} characters`, 'the page warns that the link is long'],
-        ['length of a long link', `${number(LINK_LIMITS.long)} characters`, 'the page offers a file instead'],
-        ['decompressed size of a link', `${number(LINK_LIMITS.inflated)} bytes`, 'refused'],
-        [
-          'entries in an initial log',
-          `${number(MAX_INITIAL_ENTRIES)}, or ${number(MAX_TYPED_ENTRIES)} in the editor`,
-          'refused',
-        ],
-        [
-          'the same for a search of `ask`',
-          `${number(MAX_SEARCHED_ENTRIES.perLog)}, and ${number(MAX_SEARCHED_ENTRIES.total)} in all; ${MAX_LISTED_ENTRIES} uncommitted without a question`,
-          'the search is refused',
-        ],
-        ['entries before the end of a Raft log', number(MAX_SNAPSHOT_INDEX), 'refused'],
-        ['a run or scenario', `${number(FILE_LIMIT)} characters`, 'refused'],
-        ['any file', `${number(LARGEST_FILE / 1_000_000)} MB`, 'refused before it is read, or while it is unpacked'],
-        ['nesting depth in a link, scenario, history or trace', `${MAX_NESTING} levels`, 'refused'],
-      ]),
-    },
+    { title: 'Links and files', text: table(heads, LINKS) },
     {
       title: 'Histories and traces',
       text: `${table(heads, [

@@ -34,6 +34,8 @@ export interface Round {
 
 export interface RoundsResult {
   readonly rounds: readonly Round[];
+  /** Present if the link or file has further runs, which are not told. */
+  readonly notes?: readonly string[];
   /** How the run turned out. Not every subject fills in `stuck` and `writes`. */
   readonly ending: {
     readonly name: string;

@@ -12,9 +12,11 @@ import {
   type ListedHandout,
   type SavedHandout,
 } from './handout.ts';
+import { handoutInLink } from './handout-link.ts';
 import { splitRemarks } from './plan-remarks.ts';
 import { parseRemark, plainTitle, printRemark } from './remark-lines.ts';
 import { explain } from './strings/strings.ts';
+import { linkInWebPage } from './web-page.ts';
 
 const Lines = v.optional(v.array(v.string()));
 const RunForm = v.looseObject({ remarks: Lines, plan: Lines });
@@ -49,6 +51,11 @@ export function handoutInFile(text: string): ListedHandout | HandoutProblem | nu
   return findExcess(title ?? '', runs) ?? findMisplacedField(forms) ?? { title: plainTitle(title ?? ''), runs, own: 0 };
 }
 
+/** Like `handoutInFile`, for any text that `readFile` opens, which includes a saved page. */
+export async function handoutIn(text: string): Promise<ListedHandout | HandoutProblem | null> {
+  return linkInWebPage(text) === null ? handoutInFile(text) : handoutInLink(text);
+}
+
 function findMisplacedField(forms: readonly object[]): HandoutProblem | null {
   for (const [index, form] of forms.entries()) {
     const nested = ['title', 'next'].find((field) => field in form);
@@ -66,4 +73,13 @@ export async function readHandoutFile(
 ): Promise<SavedHandout | HandoutProblem | null> {
   const listed = handoutInFile(text);
   return listed === null || 'problem' in listed ? listed : openHandout(plugins, listed);
+}
+
+/** In characters. Even in Chinese, the name stays below the 255 bytes that file systems allow. */
+const MAX_NAME_LENGTH = 60;
+
+/** The name of a handout's file, without its extension. Returns null if the title has no letters or digits. */
+export function fileNameOf({ title }: SavedHandout): string | null {
+  const words = title.replace(/['’]/g, '').match(/[\p{L}\p{N}][\p{L}\p{N}\p{M}]*/gu);
+  return words && Array.from(words.join('-')).slice(0, MAX_NAME_LENGTH).join('').replace(/-$/, '');
 }

@@ -76,12 +76,3 @@ export async function openHandout(
   }
   return findExcess(title, runs) ?? { title, runs };
 }
-
-/** In characters. Even in Chinese, the name stays below the 255 bytes that file systems allow. */
-const MAX_NAME_LENGTH = 60;
-
-/** The name of a handout's file, without its extension. Returns null if the title has no letters or digits. */
-export function fileNameOf({ title }: SavedHandout): string | null {
-  const words = title.replace(/['’]/g, '').match(/[\p{L}\p{N}][\p{L}\p{N}\p{M}]*/gu);
-  return words && Array.from(words.join('-')).slice(0, MAX_NAME_LENGTH).join('').replace(/-$/, '');
-}

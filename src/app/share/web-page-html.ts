@@ -30,7 +30,10 @@ export function writeWebPage(
   return template
     .replace(/<meta name="public-url"[^>]*>/g, (old) => (site ? '' : old))
     .replace(RUN_ELEMENT, () => `${address}<meta name="${RUN_META}" content="${link}"`)
-    .replace(/<title>.*?<\/title>/s, () => `<title>${escapeHtml(title.slice(0, MAX_TITLE_LENGTH))}</title>`)
+    .replace(
+      /<title>.*?<\/title>/s,
+      () => `<title>${escapeHtml(Array.from(title).slice(0, MAX_TITLE_LENGTH).join(''))}</title>`,
+    )
     .replace(/<article id="summary".*?<\/article>/s, () => summary ?? '<article id="summary"></article>');
 }
 

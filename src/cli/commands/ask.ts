@@ -9,7 +9,7 @@ import { LIMITS } from '#model/world.ts';
 import { BadInput, defineCommand, EXIT, type Context } from '#cli/command.ts';
 import { isMissing } from '#cli/file-text.ts';
 import { hideFlags, JSON_FLAG, type FlagValues } from '#cli/flags.ts';
-import { openScenario, warnOfOldFormat, type Whole } from '#cli/input.ts';
+import { openScenario, warnOfOldFormat, warnOfOtherRuns, type Whole } from '#cli/input.ts';
 import { playScenario } from '#cli/presets.ts';
 import { cli, LANGUAGE } from '#cli/strings/strings.ts';
 import { isFileOrLink } from '#cli/run-base.ts';
@@ -73,7 +73,10 @@ async function openState(
   if (source === undefined && flags.scenario === undefined) throw new BadInput(cli.ask.noSource);
   const isSaved = source !== undefined && (isFileOrLink(source) || !isMissing(context, source));
   if (isSaved && sources.length === 1 && Object.keys(flags).length === 0) return openScenario(context, source);
-  const { plugin, scenario, script, recording, isReplay, end, names = [] } = await setUpRun(context, flags, sources);
+  const setup = await setUpRun(context, flags, sources);
+  const { plugin, scenario, script, recording, isReplay, end, remarks, names = [] } = setup;
+  warnOfOtherRuns(context, setup.input);
+  if (remarks.length > 0) context.warn(cli.handout.ignoredInPlan(remarks.length));
   if (isReplay) return { plugin, shared: recording!.shared, loadError: null };
   // A flag such as --servers must not move the question away from the state that the file describes.
   const isFile = isSaved || names.length > 0 || recording !== undefined;

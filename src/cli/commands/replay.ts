@@ -1,18 +1,23 @@
-/** `replay`: replays a run from a link or file, and reports if it diverges from the original. */
+/** `replay`: replays the runs of a link or file, and reports if one diverges from the original. */
 import { encodeLink } from '#app/share/codec.ts';
+import { linkToHandout } from '#app/share/handout-link.ts';
+import type { SavedRun } from '#app/share/handout.ts';
 import { replaying } from '#app/share/replaying.ts';
+import type { Shared } from '#app/share/shared.ts';
 import { signature } from '#app/share/signature.ts';
 import { explain } from '#app/share/strings/strings.ts';
+import { playWholeRun } from '#app/play/remarks/whole-run.ts';
 import { explainRun } from '#app/play/turning-point/explain-run.ts';
 import { withResult } from '#library/ask.ts';
 import { badInputOf } from '#library/input.ts';
 import { RunRecord } from '#library/record.ts';
 import { hasUsersSettings } from '#library/setting-warnings.ts';
 import { singleArgument } from '#cli/arguments.ts';
-import { defineCommand, EXIT } from '#cli/command.ts';
+import { BadInput, defineCommand, EXIT, type Context } from '#cli/command.ts';
 import { findHeadline } from '#cli/conclusion.ts';
-import { printReport } from '#cli/document.ts';
-import { openRun, warnOfOldFormat } from '#cli/input.ts';
+import { createReport, printReports, type Report } from '#cli/document.ts';
+import { extendHandout, openInputHandout, warnOfUnplacedRemarks } from '#cli/handout.ts';
+import { openInput, requireEvents, warnOfOldFormat } from '#cli/input.ts';
 import { cli, LANGUAGE } from '#cli/strings/strings.ts';
 import { linkInWebPage } from '#app/share/web-page.ts';
 import { checkOutputs } from '#cli/outputs.ts';
@@ -23,7 +28,7 @@ import { ROUNDS_FLAG } from '#cli/run-flags.ts';
 export const replay = defineCommand({
   name: 'replay',
   positionals: '<link|file>',
-  about: 'Replays a run from a link or a file and prints the result.',
+  about: 'Replays every run of a link or a file and prints the results.',
   flags: {
     ...PAGE_FLAGS,
     rounds: ROUNDS_FLAG,
@@ -31,33 +36,66 @@ export const replay = defineCommand({
   },
   async run({ flags, positionals }, context) {
     checkPageFlags(flags);
-    const opened = await openRun(context, singleArgument(positionals, cli.wrong.runOrFile));
+    const word = singleArgument(positionals, cli.wrong.runOrFile);
+    const opened = await openInput(context, word);
+    if (opened.handout === undefined) requireEvents(word, opened);
     checkOutputs(context, flags, { keeps: { html: (text) => linkInWebPage(text) !== null } });
     warnOfOldFormat(context, opened);
-    const { plugin, shared } = opened;
-    const { scenario } = shared.trace;
-    if (hasUsersSettings(shared)) warnOfUnworkableSettings(context, plugin, scenario);
-    const record = new RunRecord(plugin, scenario);
-    const run = replaying(plugin, shared);
-    let next = run.next();
-    for (; next.done !== true; next = run.next()) record.add(next.value);
-    const { trace, loadError } = next.value;
-    const isOther = loadError?.kind === 'differs' || loadError?.kind === 'ended-early';
-    if (loadError !== null && !isOther) throw badInputOf(loadError);
-    const same = { ...shared, trace, checksum: signature(record.world) };
-    if (hasUsersSettings(shared)) warnOfTimeouts(context, plugin, scenario, record);
-    await warnOfLabBug(context, plugin, same, record);
-    const link = `#${(await encodeLink(plugin, same)).fragment}`;
+    const given = await openInputHandout(context, opened, flags);
+    const handout = extendHandout(given, opened, flags.title);
+    const runs = handout?.runs ?? [{ ...opened, remarks: [] }];
+    const replays: Replay[] = [];
+    for (const [index, run] of runs.entries()) {
+      const label = runs.length === 1 ? '' : `${cli.handout.run(index + 1, runs.length)}: `;
+      const warn = (line: string): void => context.warn(label + line);
+      const whole = handout === null ? run : { ...run, shared: (await playWholeRun(run)).shared };
+      replays.push(await replayOne({ ...context, warn }, flags, whole, opened.link, label));
+    }
+    const reports = replays.map(({ report }) => report);
+    const link = handout === null ? reports[0]!.document.link : `#${(await linkToHandout(handout)).fragment}`;
     if (flags.html !== undefined) {
       const { pageOfInput, saveWebPage } = await import('#cli/web-page.ts');
-      await saveWebPage(context, flags, await pageOfInput(context, { ...opened, shared: same }, link));
+      const input = { ...opened, shared: replays[0]!.shared };
+      await saveWebPage(context, flags, await pageOfInput(context, input, link, handout));
     }
-    const told = flags.rounds === true ? await explainRun(plugin, trace, LANGUAGE) : null;
-    const story = told && (await withResult(told, plugin, trace, opened.link));
-    const headline = flags.json === true ? null : await findHeadline(plugin, trace, record.world.now, story);
-    const code = printReport(context, plugin, trace, record, { link, headline, story, earlyEnd: null });
-    if (loadError === null) return code;
-    context.warn(explain(loadError, LANGUAGE));
-    return EXIT.broken;
+    const code = printReports(context, reports, link, handout?.title);
+    // Success would claim that all runs have been checked.
+    return opened.handout !== undefined && given === null ? EXIT.badInput : code;
   },
 });
+
+interface Replay {
+  readonly report: Report;
+  /** The run as it replayed here. */
+  readonly shared: Shared;
+}
+
+/** `givenLink` may have a question, whose answer ends the rounds. `label` begins an error's message. */
+async function replayOne(
+  context: Context,
+  flags: { readonly rounds?: boolean | undefined; readonly json?: boolean | undefined },
+  { plugin, shared, remarks }: SavedRun,
+  givenLink: string | undefined,
+  label: string,
+): Promise<Replay> {
+  const { scenario } = shared.trace;
+  if (hasUsersSettings(shared)) warnOfUnworkableSettings(context, plugin, scenario);
+  const record = new RunRecord(plugin, scenario);
+  const run = replaying(plugin, shared);
+  let next = run.next();
+  for (; next.done !== true; next = run.next()) record.add(next.value);
+  const { trace, loadError } = next.value;
+  const isOther = loadError?.kind === 'differs' || loadError?.kind === 'ended-early';
+  if (loadError !== null && !isOther) throw new BadInput(label + badInputOf(loadError).message);
+  const same = { ...shared, trace, checksum: signature(record.world) };
+  if (hasUsersSettings(shared)) warnOfTimeouts(context, plugin, scenario, record);
+  await warnOfLabBug(context, plugin, same, record);
+  await warnOfUnplacedRemarks(context, { plugin, shared: same, remarks });
+  if (loadError !== null) context.warn(explain(loadError, LANGUAGE));
+  const link = `#${(await encodeLink(plugin, same)).fragment}`;
+  const told = flags.rounds === true ? await explainRun(plugin, trace, LANGUAGE) : null;
+  const story = told && (await withResult(told, plugin, trace, givenLink));
+  const headline = flags.json === true ? null : await findHeadline(plugin, trace, record.world.now, story);
+  const report = createReport(plugin, trace, record, { link, headline, story, earlyEnd: null, remarks });
+  return { report: { ...report, hasFailed: report.hasFailed || loadError !== null }, shared: same };
+}

@@ -14,6 +14,12 @@ export const en = {
   ignoredCommand: (at: number, what: string, why: string) => `At ${at}ms, ${what}. ${why}`,
   skippedLine: (line: string) => `The plan line '${line}' was not possible at that time, and was skipped.`,
   unreachedLine: (line: string) => `The run ended before the plan line '${line}'.`,
+  handout: {
+    notOpened: (why: string) => `The remarks and further runs could not be opened: ${why}.`,
+    leftOut: 'The link or file has further runs, which were not used. replay() checks them all.',
+    failed: (index: number) => `A further run has failed; see next[${index}].`,
+    ignoredInPlan: 'A result has no place for the plan’s remarks. The command run keeps them in its link.',
+  },
   earlyEnd: {
     pending: (until: number, client: string, option: string) =>
       `The run ends at ${until} ms, long before ${client}’s request does. Raise ${option} to see the result.`,

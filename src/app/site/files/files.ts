@@ -22,10 +22,10 @@ export function isConfigFile(text: string): boolean {
   return isBalancerConfig(text) && (fileKindOf(text) ?? 'log') === 'log';
 }
 
-/** In a plan, the first line that is not blank, a comment or a code fence starts with a time and a word. */
+/** In a plan, the first line that is not blank, a comment or a code fence starts with a time and a word, or is a remark. */
 function isPlan(text: string): boolean {
   const [first = ''] = /^[^\S\r\n]*(?!```|~~~)[^\s#].*/m.exec(text) ?? [];
-  return /^\s*\d+(?:\.\d+)?m?s\s+[a-z]/.test(first);
+  return /^\s*(?:\d+(?:\.\d+)?m?s\s+[a-z]|(?:start|end)\s+remark\b)/.test(first);
 }
 
 export const isRun = (text: string): boolean => runsIn(text).length > 0;

@@ -14,7 +14,16 @@ import { chosenSettings } from '#app/share/scenario.ts';
 import { rulesIn, settingsIn, wholeNumber } from '#cli/arguments.ts';
 import { BadInput, pluginOf, type Context } from '#cli/command.ts';
 import { hideFlags, JSON_FLAG, OFF_FLAG, ON_FLAG, SET_FLAG, type FlagTable, type FlagValues } from '#cli/flags.ts';
-import { requireLoaded, isLink, openRun, openScenario, textOf, type Whole, sourcesOfRuns } from '#cli/input.ts';
+import {
+  requireLoaded,
+  isLink,
+  openRun,
+  openScenario,
+  textOf,
+  type Whole,
+  sourcesOfRuns,
+  warnOfOtherRuns,
+} from '#cli/input.ts';
 import { defaultEndOf, isOpenEnded, scenarioOf } from '#cli/commands/run.ts';
 import { baseForNewRun, baseOf, isFileOrLink } from '#cli/run-base.ts';
 import { CLUSTER_FLAGS, NETWORK_FLAGS, RUN_FLAGS } from '#cli/run-flags.ts';
@@ -87,6 +96,7 @@ export function runsOf(context: Context, flags: Flags, positionals: readonly str
 
 async function newRuns(context: Context, flags: Flags, first?: string, second?: string): Promise<Runs> {
   const base = baseForNewRun(await baseOf(context, flags, first === undefined ? [] : [first]));
+  warnOfOtherRuns(context, base.input);
   if (second === undefined && !Object.keys(flags).some((flag) => flag.startsWith('b-')))
     throw new BadInput(cli.compare.noSecond);
   const a = { plugin: base.plugin, scenario: scenarioOf(context, flags, base) };

@@ -5,6 +5,8 @@ const en = {
   exercise: 'Exercise',
   reach: (goal: string) => `Reach the goal: ${goal}`,
   notShown: 'This run does not show the answer.',
+  remark: (number: number, all: number) => `Remark ${number} of ${all}`,
+  outcome: 'How the run ends, according to the lab',
   rounds: 'Round by round',
   leftOut: (first: number, last: number) =>
     `This preview leaves out ${first === last ? `round ${first}` : `rounds ${first} to ${last}`}.`,
