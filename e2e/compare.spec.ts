@@ -108,6 +108,7 @@ test('an action that B skips is listed in the dialog, and stays beside the concl
 test('a file holds both runs, and an export the one that is chosen', async ({ lab, page }) => {
   await openPair(lab);
   await lab.openShare();
+  await lab.unfoldShare();
   const saved = async (name: string) => {
     const button = page.getByRole('button', { name, exact: true });
     const [download] = await Promise.all([page.waitForEvent('download'), button.click()]);

@@ -9,7 +9,7 @@ const TYPED: readonly (readonly [dialog: Dialog, label: RegExp, text: string])[]
   [{ type: 'scenario' }, /^Plan/, '1s crash n2'],
   [{ type: 'request', client: 'c1', to: null }, /^Command/, 'put tea 7'],
   [{ type: 'clock', node: 'n1' }, /^Jump/, '250'],
-  [{ type: 'share' }, /note/i, 'For Monday'],
+  [{ type: 'share', isHandIn: true }, /note/i, 'For Monday'],
   [{ type: 'picture' }, /^Caption/, 'Week 3'],
   [{ type: 'exercise' }, /^Title/, 'Homework'],
   [{ type: 'palette' }, /^Search/, 'quorum'],

@@ -198,6 +198,11 @@ export class Lab extends ScreenParts {
     await this.fromMenu('menuitem', 'Share a link');
   }
 
+  /** Unfolds the part of the open Share dialog that has files, pictures, embedding and exports. */
+  async unfoldShare(): Promise<void> {
+    await this.page.getByRole('dialog').getByText('Files, pictures, embedding and exports').click();
+  }
+
   async openRules(part: 'Rules' | 'Settings' = 'Rules'): Promise<void> {
     await this.openTab('Checks');
     await this.details.getByRole('group', { name: 'Checks' }).getByRole('button', { name: part }).click();

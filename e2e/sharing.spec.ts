@@ -95,6 +95,7 @@ test('on plain HTTP, partitions and copying work, and links have the public addr
   expect(await readClipboard(page)).toMatch(/^https:\/\/public\.test\/#s=.*&t=21/);
 
   await page.evaluate(`lab.openDialog({ type: 'share' })`);
+  await lab.unfoldShare();
   await page.getByRole('button', { name: 'Copy HTML to embed' }).click();
   await expect(page.getByRole('dialog').getByRole('button', { name: 'Copied' })).toBeVisible();
   await page.keyboard.press('Escape');

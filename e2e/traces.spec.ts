@@ -181,6 +181,7 @@ test('the ShiViz export comes with the regular expression that ShiViz needs', as
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await lab.openAt(10);
   await lab.openShare();
+  await lab.unfoldShare();
   await page.getByRole('combobox', { name: 'For other programs' }).selectOption('ShiViz log');
   await expect(page.getByRole('textbox', { name: 'Regular expression' })).toHaveValue(
     '(?<event>.*)\\n(?<host>\\S*) (?<clock>{.*})',

@@ -160,12 +160,10 @@ test('a page from run tells its story without scripts, opens at the conclusion a
 }) => {
   test.slow(); // It loads the page four times.
   const path = test.info().outputPath('run.html');
-  const note = '<b>Look</b> at n2’s log';
-  const report = cli('run', 'raft', 'election-and-write', '--html', path, '--note', note);
+  const report = cli('run', 'raft', 'election-and-write', '--html', path);
   expect(cli('replay', path)).toBe(report);
   const preview = await browser.newPage({ javaScriptEnabled: false });
   await preview.goto(pathToFileURL(path).href);
-  await expect(preview.getByText(note)).toBeVisible();
   const headline = await preview.locator('.headline').innerText();
   await preview.close();
 
@@ -173,7 +171,6 @@ test('a page from run tells its story without scripts, opens at the conclusion a
   const problems = watchProblems(page);
   await page.goto(pathToFileURL(path).href);
   await expect(lab.sentence).toHaveText(headline);
-  await expect(page.getByText(note)).toBeVisible();
   await expect(lab.drawerButton('Timeline')).toHaveAttribute('aria-pressed', 'false');
   await button(page, 'Watch from the start').click();
   await expect(page).toHaveURL(/&t=\d&/);
@@ -199,6 +196,58 @@ test('a page from run tells its story without scripts, opens at the conclusion a
   expect(problems).toEqual([]);
 });
 
+test('a page with --note opens at the conclusion, with the note as a remark', async ({ page }) => {
+  const path = test.info().outputPath('note.html');
+  const note = '<b>Look</b> at n2’s log';
+  cli('run', 'raft', 'election-and-write', '--html', path, '--note', note);
+  const problems = watchProblems(page);
+  await page.goto(pathToFileURL(path).href);
+  await expect(page.getByRole('region', { name: 'Author’s remarks' })).toContainText(note);
+  await expect(page.locator('[data-part=round]')).toHaveAttribute('data-kind', 'ending');
+  await expect(page.locator('[data-part=saved-page]')).toHaveCount(0);
+  expect(problems).toEqual([]);
+});
+
+test('a plan with remarks becomes a page that is named after its title and keeps the ending folded', async ({
+  page,
+  browser,
+}) => {
+  test.slow(); // It loads the site, and the page with and without scripts.
+  const lab = new Lab(page);
+  const remarks = page.getByRole('region', { name: 'Author’s remarks' });
+  await lab.open('#/raft/election-and-write');
+  await lab.command('New scenario');
+  await page
+    .getByRole('dialog')
+    .getByLabel(/^Plan/)
+    .fill('start remark <i>Who</i> leads?\n1s crash leader\nend remark Another one.');
+  await button(page, 'Start').click();
+  await expect(remarks.getByRole('textbox')).toHaveValue('<i>Who</i> leads?');
+  await lab.openShare();
+  await button(page, 'Title and remarks…').click();
+  await page.getByRole('textbox', { name: 'Title', exact: true }).fill('Week 3: <a> crash');
+  await button(page, 'Share…').click();
+  const [download] = await Promise.all([page.waitForEvent('download'), button(page, 'Save as a web page').click()]);
+  expect(download.suggestedFilename()).toBe('Week-3-a-crash.html');
+  const path = test.info().outputPath('handout.html');
+  await download.saveAs(path);
+  expect(cli('replay', path)).toContain('remark      end: "Another one."');
+
+  const preview = await browser.newPage({ javaScriptEnabled: false });
+  await preview.goto(pathToFileURL(path).href);
+  await expect(preview.getByText('<i>Who</i> leads?')).toBeVisible();
+  await expect(preview.locator('.headline')).toBeHidden();
+  await expect(preview.getByText('Another one.')).toBeHidden();
+  await preview.getByText('Remark 2 of 2').click();
+  await expect(preview.getByText('Another one.')).toBeVisible();
+  await preview.close();
+
+  await page.goto(pathToFileURL(path).href);
+  await expect(remarks).toContainText('<i>Who</i> leads?');
+  await button(page, 'Next remark').click();
+  await expect(remarks).toContainText('Another one.');
+});
+
 test('a file links to the site that it came from, and once hosted, opens links and links to itself', async ({
   page,
 }) => {
@@ -216,12 +265,12 @@ test('a file links to the site that it came from, and once hosted, opens links a
     const address = site.address('lab.test');
     await page.goto(`${address}#/raft/election-and-write`);
     await expectLinksTo(address);
-    await page.getByLabel('Note for').fill('For Monday');
+    await lab.unfoldShare();
     await page.getByLabel('Include all subjects').check();
     const [download] = await Promise.all([page.waitForEvent('download'), button(page, 'Save as a web page').click()]);
     await download.saveAs(path);
     await page.goto(pathToFileURL(path).href);
-    await expect(page.locator('[data-part=saved-page]')).toContainText('For Monday');
+    await expect(page.locator('[data-part=saved-page]')).toContainText('Saved run');
     await expectLinksTo(address);
 
     site.answer = (_, response) => response.writeHead(200, { 'content-type': 'text/html' }).end(readFileSync(path));

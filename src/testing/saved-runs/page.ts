@@ -5,9 +5,12 @@ import { fileOfPair } from '#app/play/compare/address.ts';
 import { comparisonOf } from '#app/play/compare/comparison-status.ts';
 import { placementLesson, placementLessonLink } from '#app/learn/course/placement-status.ts';
 import type { Lab } from '#app/lab.ts';
+import { remarkOnScreen } from '#app/play/remarks/on-screen.ts';
+import { handoutOf } from '#app/play/handout.ts';
 import { controllerOf } from '#app/play/stepping/controller.ts';
 import { timelineViewOf } from '#app/play/stepping/timeline-view.ts';
 import { writeFile } from '#app/share/file.ts';
+import { writeHandoutFile } from '#app/share/handout-file.ts';
 import { signature } from '#app/share/signature.ts';
 import { attachedSource, plugins } from '#protocols/index.ts';
 import { stubStorage } from '#testing/browser-storage.ts';
@@ -55,6 +58,8 @@ export function describeScreen(lab: Lab): object {
 /** The file that the page would save now. */
 export function savedFile(lab: Lab): string {
   const comparison = comparisonOf(lab).getState();
+  const handout = handoutOf(lab).getState();
+  if (handout !== null) return writeHandoutFile(handout);
   return comparison === null ? writeFile(lab.store.getState().plugin, sharedRun(lab)) : fileOfPair(comparison);
 }
 
@@ -64,7 +69,8 @@ function describeRun(lab: Lab): object {
     protocol: branch.scenario.protocol,
     scenario: scenarioId,
     originalScenario: original.scenarioId,
-    about,
+    // A file's description opens as a remark.
+    about: about || remarkOnScreen(lab),
     event: cursor,
     events: length - 1,
     time,

@@ -2,6 +2,7 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { linkTo, openFileText, openFragment } from '#app/site/address/address.ts';
 import { progressOf } from '#app/learn/course/progress.ts';
+import { controllerOf } from '#app/play/stepping/controller.ts';
 import { rememberUnfinishedVisit, rememberVisit } from '#app/screen/visit.ts';
 import { isFirstVisit } from '#app/site/address/opening.ts';
 import { keepPreferences, storedPreferences } from '#app/screen/preferences.ts';
@@ -62,9 +63,13 @@ sweep(CASES.filter(({ source }) => !source.startsWith('#')))('file: $name', asyn
   const saved = savedFile(lab);
   const withoutFixes = (key: string, value: unknown) =>
     /^(consensusLab|off|uncorrected)$/.test(key) ? undefined : value;
-  expect(JSON.parse(saved)).toMatchObject(JSON.parse(text, withoutFixes));
+  const { about, ...form } = JSON.parse(text, withoutFixes);
+  // A description is saved as a remark, which the reader reaches from the start.
+  const remark = about && { position: 0, remarks: [`event ${form.position}: ${about}`] };
+  expect(JSON.parse(saved)).toMatchObject({ ...form, ...remark });
   const again = await labInFakePage();
   await openFileText(again, SOURCES, saved, source);
+  if (about !== undefined) controllerOf(again).seek(form.position);
   expect(describeScreen(again)).toMatchObject(screen);
   expect(again.trace()).toEqual(lab.trace());
 });

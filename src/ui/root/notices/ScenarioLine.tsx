@@ -1,4 +1,4 @@
-/** Shows the myth that the run disproves, or the description in an opened file until the user dismisses it. */
+/** Shows the myth that the run disproves, or the description of an experiment or of a run that takes no remarks. */
 import { Eye, X } from 'lucide-react';
 import { useState } from 'react';
 import { GlossaryText } from '#ui/shared/glossary/GlossaryText.tsx';

@@ -28,7 +28,7 @@ export interface Settings extends Pick<Options, 'parts' | 'theme'> {
   readonly logs: boolean;
 }
 
-export const LONGEST_CAPTION = 400;
+export const LONGEST_CAPTION = 1_000;
 
 export function suggestedSettings({ runs, timeline, end }: Snapshot, parts: Settings['parts']): Settings {
   const sources = runs.flatMap(({ source }) => source ?? []);

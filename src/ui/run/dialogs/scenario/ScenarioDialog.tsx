@@ -8,10 +8,11 @@ import { derivedNodes } from '#app/play/start/founders.ts';
 import { controllerOf } from '#app/play/stepping/controller.ts';
 import type { ScenarioFile } from '#app/share/shared.ts';
 import { explain } from '#app/share/strings/strings.ts';
+import { openRemarksOfPlan } from '#app/site/address/remarks-link.ts';
 import { withLabel } from '#base/prose.ts';
 import { LIMITS } from '#model/world.ts';
 import { shortName } from '#model/own-name.ts';
-import type { LoadedPlugin } from '#ui/shared/loading/plugins.ts';
+import { plugins, type LoadedPlugin } from '#ui/shared/loading/plugins.ts';
 import { useSubjects } from '#ui/shared/loading/subjects.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
@@ -33,11 +34,11 @@ interface ScenarioDialogProps {
 }
 
 /** The current run stays on screen until the new one starts. */
-export function ScenarioDialog({ plan: given, file }: ScenarioDialogProps) {
+export function ScenarioDialog({ plan: given, file: opened }: ScenarioDialogProps) {
   const lab = useLab();
   const strings = useStrings(dialogStrings).scenario;
   const language = useLabState((state) => state.language);
-  const { known, retry, protocol, typed, choose, edit, editOwn } = useTypedScenario(given, file);
+  const { file, known, retry, protocol, typed, choose, edit, editOwn } = useTypedScenario(given, opened);
   const loadError = typed?.loadErrors[0];
   const wrong = loadError === undefined ? undefined : withLabel(strings.invalid, explain(loadError, language));
   const start = (editedRow: number | null): void => {
@@ -46,10 +47,8 @@ export function ScenarioDialog({ plan: given, file }: ScenarioDialogProps) {
     lab.openDialog(null);
     void completeStart(typed.plugin, typed.scenario)
       .then((scenario) => openPaused(lab, typed.plugin, scenario))
-      .then(() => {
-        if (typed.plugin === file?.plugin && file.about !== undefined) lab.run.store.setState({ about: file.about });
-        return controllerOf(lab).editStart(editedRow);
-      });
+      .then(() => openRemarksOfPlan(lab, plugins(), typed.remarks, file))
+      .then(() => controllerOf(lab).editStart(editedRow));
   };
   return (
     <DialogFrame

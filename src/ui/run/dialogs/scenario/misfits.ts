@@ -1,4 +1,5 @@
 /** Finds plan lines that do not fit one protocol, although they may be valid for another. */
+import { splitRemarks } from '#app/share/plan-remarks.ts';
 import { checkedPlan } from '#app/share/scenario.ts';
 import type { LoadError } from '#app/share/strings/load-error.ts';
 import { withPlannedClients } from '#model/clients.ts';
@@ -26,7 +27,7 @@ export function misfitsOf(
 ): readonly Misfit[] {
   const protocolStrings = plugin.strings[language];
   const withClients = withPlannedClients(plugin.protocol, scenario);
-  return plan.split('\n').flatMap((text, index): readonly Misfit[] => {
+  return splitRemarks([plan]).plan.flatMap((text, index): readonly Misfit[] => {
     const loadErrors: LoadError[] = [];
     const [planned] = checkedPlan(loadErrors, plugin, withClients, [text]);
     const [loadError] = loadErrors;

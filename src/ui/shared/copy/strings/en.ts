@@ -34,7 +34,7 @@ const en = {
   onlyCore:
     'This file can run only Raft, Paxos, ZAB, two-phase commit and the hash ring. Use the full Consensus Lab, or ask for a file that includes all subjects.',
   note: 'Note for the web page’s reader (optional)',
-  allSubjects: 'Include all subjects and the code editor (twice the size)',
+  allSubjects: 'Include all subjects and the code editor in the web page (twice the size)',
   saved: 'Saved run',
   backToSaved: 'Back to the saved run',
   openSubject: 'Run this subject’s first scenario',

@@ -31,7 +31,7 @@ export const table = translate<typeof copyStrings>('copy', {
   onlyCore:
     '此文件只能运行 Raft、Paxos、ZAB、两阶段提交和哈希环。请使用完整的 Consensus Lab，或索取包含全部主题的文件。',
   note: '给网页读者的留言（可选）',
-  allSubjects: '包含全部主题和代码编辑器（文件大一倍）',
+  allSubjects: '在网页中包含全部主题和代码编辑器（文件大一倍）',
   saved: '保存的运行',
   backToSaved: '返回保存的运行',
   openSubject: '运行此主题的第一个场景',
