@@ -37,6 +37,19 @@ test.for(['multi-register', 'transactional-store'])(
   },
 );
 
+test('overlapping writes to keys that are never used again do not multiply the search', { tags: 'slow' }, () => {
+  const write = (type: string, key: number): string =>
+    times(2, (process) => `${process} :${type} :txn [[:write ${key} ${process}]]\n`);
+  const read = (value: number): string => `0 :invoke :txn [[:read 299 nil]]\n0 :ok :txn [[:read 299 ${value}]]\n`;
+  const writes = times(300, (key) => write('invoke', key) + write('ok', key));
+  const checkRead = (value: number) =>
+    check(readHistory(writes + read(value)).events, modelNamed('multi-register')!, { configurations: 20_000 });
+  expect([0, 1].map((value) => checkRead(value).verdict)).toEqual([true, true]);
+  const { verdict, firstBad } = checkRead(2);
+  expect([verdict, firstBad?.operation]).toEqual([false, 600]);
+  expect(firstBad!.states.map((state) => Object.keys(state as object).length)).toEqual(Array(16).fill(300));
+});
+
 const lostWrite = (process: number, value: number): string =>
   `${process} :invoke :write ${value}\n${process} :info :write ${value}\n`;
 const done = (f: string, asked: number | string, answered = asked): string =>

@@ -2,6 +2,7 @@
 import { canonical } from '#base/fingerprint.ts';
 import type { Plain } from '#model/protocol.ts';
 import type { Call, Model } from './model.ts';
+import type { Operation } from './operation.ts';
 
 export class Machine {
   /** The kind of each call. Calls of one kind have the same argument and result. */
@@ -51,6 +52,12 @@ export class Machine {
     const next = this.model.step(this.states[state]!, this.calls[kind]!).map((to) => this.id(to));
     this.steps.set(place, next);
     return next;
+  }
+
+  /** See `Encoding.forgetting`. */
+  forgetting(operations: readonly Operation[]): ((state: number, returned: number) => number) | undefined {
+    const forget = this.model.encoding?.forgetting(operations);
+    return forget && ((state, returned) => this.id(forget(this.states[state]!, returned)));
   }
 
   private id(state: Plain): number {

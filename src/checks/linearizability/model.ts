@@ -44,8 +44,8 @@ export interface Model {
   replay?(initial: Plain): Replay;
   /** An equivalent model that makes the linearizability search of these operations cheaper. */
   specialize?(operations: readonly Operation[]): Model;
-  /** Set by such a model if its states only stand for the object's. `bytes` is the memory that they refer to. */
-  readonly encoding?: { decode(state: Plain): Plain; bytes(): number };
+  /** Set by such a model if its states only stand for the object's. */
+  readonly encoding?: Encoding;
   /**
    * For models whose updates commute: whether the update brings the state closer to what the read returned. A first, cheaper
    * search places operations of unknown outcome only where they do.
@@ -54,6 +54,14 @@ export interface Model {
   /** The model with another initial value, if that is not simply its state. null: the value has the wrong form. */
   startingWith?(initial: Plain): Model | null;
   readonly invariants?: { readonly [name in InvariantName]?: Invariant };
+}
+
+export interface Encoding {
+  decode(state: Plain): Plain;
+  /** The memory that the states refer to. */
+  bytes(): number;
+  /** Returns a function that clears what only this operation and those that return before it can see. */
+  forgetting(operations: readonly Operation[]): (state: Plain, returned: number) => Plain;
 }
 
 /** An operation that proves the history wrong. `place` is its position in the operations. */

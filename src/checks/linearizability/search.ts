@@ -79,6 +79,8 @@ export class Search {
   private readonly guide: Model | null;
   /** The total length of the candidate lists. */
   private listed = 0;
+  /** Merges the states that differ only in keys that are never used again. `exhaust` needs them whole. */
+  private forget: ReturnType<Machine['forgetting']>;
   private longest: Order | null = null;
   private readonly possible = new Set<number>();
 
@@ -125,6 +127,7 @@ export class Search {
 
   /** Tries this many more configurations. Returns null while undecided. Do not call it again after a verdict. */
   advance(configurations: number): boolean | null {
+    this.forget ??= this.machine.forgetting(this.operations);
     const until = this.steps + configurations;
     while (this.reached < this.returns.length) {
       if (this.frontier.size === 0) return false;
@@ -248,11 +251,11 @@ export class Search {
     fromRank: number,
     fromEarly: number,
     spare: number,
-    state: number,
+    fromState: number,
     before: Order | null,
     was: number,
   ): void {
-    let [rank, early, order] = [fromRank, fromEarly, before];
+    let [rank, early, state, order] = [fromRank, fromEarly, fromState, before];
     this.steps += 1;
     for (;;) {
       const { operations, readers } = this.candidatesAt(rank);
@@ -267,6 +270,7 @@ export class Search {
       const returning = this.returns[rank];
       if (returning === undefined || !this.early.has(early, this.slots[returning]!)) break;
       early = this.early.toggled(early, this.slots[returning]!);
+      state = this.forget?.(state, returning) ?? state;
       rank += 1;
     }
     if (rank > this.reached) {

@@ -58,6 +58,17 @@ export function withSharedStates(
     encoding: {
       decode: (state) => read(state as number, keys),
       bytes: () => nodes.items.length * BYTES_PER_NODE,
+      forgetting(operations) {
+        const lastReturns = new Map<string, number>();
+        for (const one of operations)
+          for (const key of keysOf(one))
+            lastReturns.set(key, Math.max(lastReturns.get(key) ?? 0, one.return ?? Infinity));
+        return (state, returned) => {
+          const operation = operations[returned]!;
+          const unused = keysOf(operation).filter((key) => lastReturns.get(key) === operation.return);
+          return write(state as number, unused, {});
+        };
+      },
     },
   };
 }
