@@ -65,6 +65,14 @@ test('a remote control goes from remark to remark, and ends an experiment', asyn
   await expect(remarkOf(page)).toHaveText('Now a commit.');
 });
 
+test('a presentation does not hide a violation that a remark denies', async ({ lab, page }) => {
+  const plan = ['0ms partition n1,n2 | n3,n4'];
+  const form = { ...TWO_RUNS, servers: 4, off: ['majority-quorum'], plan, remarks: ['end: All is well.'] };
+  await lab.open(`?present${await linkTo(form)}`);
+  await button(page, 'Next remark').click();
+  await expect(page.locator('[data-part=round][data-kind=violation] p[data-result]').first()).toBeVisible();
+});
+
 test('a stranger’s text stays a quotation, also for a screen reader in an embedded lab', async ({ lab, page }) => {
   await lab.open(`?embed=1${await linkTo({ ...TWO_RUNS, title: '<b>שלום</b>', remarks: [`600ms: ${HOSTILE_TEXT}`] })}`);
   await expect(lab.picker.locator('q')).toHaveText('<b>שלום</b>');

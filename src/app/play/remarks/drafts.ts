@@ -6,6 +6,7 @@ import * as v from 'valibot';
 import type { Lab } from '#app/lab.ts';
 import { handoutOf, type Handout } from '#app/play/handout.ts';
 import { json, Stored } from '#app/screen/stored.ts';
+import { warnBeforeLeaving } from '#app/screen/unsaved.ts';
 import { writeHandoutFile } from '#app/share/handout-file.ts';
 import { cachedPerObject } from '#base/maps.ts';
 import { updateHandout } from './runs.ts';
@@ -49,9 +50,8 @@ export const keepDrafts = cachedPerObject((lab: Lab) => {
     const isSame = handout.draft === before?.draft && handout.title === before.title && handout.runs === before.runs;
     if (!isSame) save(lab, handout, handout.draft, known);
   });
-  globalThis.addEventListener?.('beforeunload', (event) => {
-    if (listDrafts().some(({ id }) => !drafts.isSaved(id))) event.preventDefault();
-  });
+  const isOnlyInMemory = (id: string): boolean => !drafts.isSaved(id) && drafts.get(id) !== null;
+  drafts.subscribe(() => warnBeforeLeaving('remarks', drafts.ids().some(isOnlyInMemory)));
   return known;
 });
 
