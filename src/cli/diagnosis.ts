@@ -20,6 +20,7 @@ import { relevantCorrections } from '#model/network-corrections.ts';
 import { withoutRouting } from '#model/plan-roles.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Millis } from '#model/protocol.ts';
+import { SETTING_KEYS } from '#model/setting-names.ts';
 import { printPlan } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';
 import type { Context } from './command.ts';
@@ -31,7 +32,8 @@ const LONG_RUN_EVENTS = 20_000;
 const strings = diagnosisStrings[LANGUAGE];
 
 export function warnOfUnworkableSettings(context: Context, plugin: ProtocolPlugin, scenario: Scenario): void {
-  for (const problem of findUnworkableSettings(plugin, scenario)) context.warn(strings.unworkable(problem));
+  for (const problem of findUnworkableSettings(plugin, scenario))
+    context.warn(strings.unworkable(problem, SETTING_KEYS));
   for (const warning of describeLimitedSettings(plugin, scenario, LANGUAGE)) context.warn(warning);
 }
 

@@ -28,6 +28,7 @@ import { cli, LANGUAGE } from './strings/strings.ts';
 import { originWarning } from '#app/play/origin/verdict.ts';
 import { startWarning } from '#app/play/start/warning.ts';
 import { noteInWebPage } from '#app/share/web-page-html.ts';
+import { SETTING_KEYS } from '#model/setting-names.ts';
 
 export { fileProblem, textOf };
 
@@ -159,7 +160,7 @@ export function requireEvents(word: string, { shared }: Whole): void {
 /** Warns about the later fixes that a link or file of an old format runs without. */
 export function warnOfOldFormat(context: Context, { omittedFixes: fixes }: Whole): void {
   const { summary, list, remedy } = shareStrings[LANGUAGE].oldFormat;
-  if (fixes !== undefined) context.warn([summary(fixes), list(fixes), remedy(fixes)].join(' '));
+  if (fixes !== undefined) context.warn([summary(fixes), list(fixes, SETTING_KEYS), remedy(fixes)].join(' '));
 }
 
 /** The message does not repeat a link, because links are long. */

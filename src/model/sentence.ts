@@ -1,5 +1,6 @@
 /** One-line texts that are created before the reader's language is known, such as error messages. */
 import { FIXED_LANGUAGE, type Language } from './language.ts';
+import { SETTING_KEYS, type SettingNames } from './setting-names.ts';
 
 /**
  * Holds only the English text, because notes carry sentences and a run must not depend on which languages are loaded.
@@ -7,21 +8,21 @@ import { FIXED_LANGUAGE, type Language } from './language.ts';
  */
 export type Sentence = { readonly en: string };
 
-type Render = (language: Language) => string;
+type Render = (language: Language, names: SettingNames) => string;
 
 const renderers = new WeakMap<Sentence, Render>();
 
 /** Creates a sentence. Line breaks in quoted input become spaces. */
 export function sentence(render: Render): Sentence {
-  const oneLine: Render = (language) => render(language).replace(/\s+/g, ' ');
-  const created = { en: oneLine(FIXED_LANGUAGE) };
+  const oneLine: Render = (language, names) => render(language, names).replace(/\s+/g, ' ');
+  const created = { en: oneLine(FIXED_LANGUAGE, SETTING_KEYS) };
   renderers.set(created, oneLine);
   return created;
 }
 
 /** The text in the given language. A copy of a sentence, such as one from a worker, stays English; see `TextRef`. */
-export function sentenceIn(text: Sentence, language: Language): string {
-  return renderers.get(text)?.(language) ?? text.en;
+export function sentenceIn(text: Sentence, language: Language, names = SETTING_KEYS): string {
+  return renderers.get(text)?.(language, names) ?? text.en;
 }
 
 /** An error about bad input whose text can be shown to the user. `message` is the English text, for logs. */

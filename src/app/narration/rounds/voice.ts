@@ -4,6 +4,7 @@ import { StaleReads } from '#checks/stale-reads.ts';
 import { keyValueAccesses } from '#model/accesses.ts';
 import type { Language } from '#model/language.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
+import type { SettingNames } from '#model/setting-names.ts';
 import type { StageView } from '#model/stage-view.ts';
 import type { RoundTable } from '#model/story.ts';
 import type { Scenario } from '#model/trace.ts';
@@ -20,8 +21,8 @@ export interface Voice {
   readonly strings: StoryStrings;
   /** Null if the meaning of the commands is not known. */
   readonly staleReads: StaleReads | null;
-  /** Leaves the settings' keys out of conclusions. */
-  readonly hidesKeys?: boolean;
+  /** How conclusions refer to settings, by default by their keys. Null leaves them out. */
+  readonly settingNames?: SettingNames | null;
   /** Conclusions give times instead of round numbers, for readers who may not see the rounds. */
   readonly citesTimes?: boolean;
 }

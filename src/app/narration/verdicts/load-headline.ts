@@ -6,6 +6,7 @@ import { BUCKET_MS, type Bucket, type LoadSummary, type Report, type WrongAnswer
 import { NO_OUTAGES, type Outage } from '#model/outage.ts';
 import { pluginFor, type ProtocolPlugin } from '#model/plugin.ts';
 import { sentenceIn } from '#model/sentence.ts';
+import { SETTING_KEYS } from '#model/setting-names.ts';
 import { stuckRequests } from '#model/stuck-requests.ts';
 import type { Scenario } from '#model/trace.ts';
 import { conditionText, describeOutcome } from './outcome.ts';
@@ -41,6 +42,7 @@ export function headlineOfReport(
   scenario: Scenario,
   report: Report,
   language: Language,
+  names = SETTING_KEYS,
 ): LoadHeadline {
   const plugin = pluginFor(general, scenario);
   const measurable = plugin.measurable!;
@@ -70,9 +72,11 @@ export function headlineOfReport(
     restoredWrites: (wrongAnswers?.byProperty[LOST_WRITES] ?? 0) - (wrongAnswers?.missingWrites ?? 0),
     violation:
       state === 'violated' ? { property: worst!.name, title: propertyTitle(plugin, language, worst!.name) } : null,
-    explanation: cause === undefined ? null : sentenceIn(cause.text, language),
+    explanation: cause === undefined ? null : sentenceIn(cause.text, language, names),
   });
-  const reasons = [...(bottleneck ? [bottleneck] : []), ...findings].map(({ text }) => sentenceIn(text, language));
+  const reasons = [...(bottleneck ? [bottleneck] : []), ...findings].map(({ text }) =>
+    sentenceIn(text, language, names),
+  );
   const isMisleading = worst === null && checked.length < properties.length;
   return { ...headline, why: [...headline.why, ...reasons, ...(isMisleading ? [] : [verdict])] };
 }

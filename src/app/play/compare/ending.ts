@@ -53,12 +53,12 @@ export async function concludePair(ends: Pair<Position>, language: Language): Pr
 async function concludeRun(
   end: Position,
   language: Language,
-  hidesKeys: boolean,
+  hidesSettings: boolean,
 ): Promise<{ conclusion: Conclusion; steps: readonly Step[] } | null> {
   const { branch, cursor } = end;
   const reading = await readingOf(branch, language);
   const { loadPageConclusions } = await import('#app/narration/rounds/conclusion/conclude.ts');
-  const conclusions = await loadPageConclusions(reading, hidesKeys);
+  const conclusions = await loadPageConclusions(reading, hidesSettings);
   const ending = reading.ending(branch, cursor);
   return ending && { conclusion: conclusions.at(branch, cursor, ending).conclusion, steps: listSteps(end, reading) };
 }

@@ -11,6 +11,7 @@ import { settingValue } from '#model/setting-value.ts';
 import type { Scenario } from '#model/trace.ts';
 import type { World } from '#model/world.ts';
 import { settingsError } from '#checks/fuzz/settings-error.ts';
+import { SETTING_KEYS } from '#model/setting-names.ts';
 import { diagnosisStrings } from './strings/en.ts';
 
 type Config = Scenario['config'];
@@ -20,13 +21,14 @@ export function describeLimitedSettings(
   plugin: ProtocolPlugin,
   scenario: Scenario,
   language: Language,
+  names = SETTING_KEYS,
 ): readonly string[] {
   const { protocol, valuesInForce } = plugin;
   const capped = protocol.settings.flatMap((setting) => {
     if (setting.kind !== 'number') return [];
     const { key, modelledUpTo: most = Infinity } = setting;
     const asked = Number(scenario.config[key]);
-    return asked > most ? [diagnosisStrings[language].capped(key, asked, most)] : [];
+    return asked > most ? [diagnosisStrings[language].capped(names.name(key), asked, most)] : [];
   });
   if (valuesInForce === undefined || settingsError(plugin, scenario) !== null) return capped;
   const env = envOf(protocol, scenario, scenario.servers[0]!);
@@ -38,7 +40,7 @@ export function describeLimitedSettings(
     const isTime = protocol.settings.some((one) => one.key === key && one.kind === 'number' && one.unit === 'ms');
     // The user did not choose the default, so it is no reason to undo the setting that limits it.
     const hasRemedy = needs !== null && changed.includes(key) && accepts(plugin, scenario, ...needs);
-    return [diagnosisStrings[language].limited(inForce, asked, isTime, hasRemedy)];
+    return [diagnosisStrings[language].limited(inForce, asked, isTime, hasRemedy, names)];
   });
   return [...capped, ...limited];
 }
@@ -57,6 +59,7 @@ export function describeUnusedSettings(
   scenario: Scenario,
   language: Language,
   typed?: readonly string[],
+  names = SETTING_KEYS,
 ): readonly string[] {
   const { protocol, presets, settingConditions } = plugin;
   if (settingsError(plugin, scenario) !== null) return [];
@@ -86,8 +89,11 @@ export function describeUnusedSettings(
         return options.map((needed) => ({ key: setting.key, now, needed }));
       })
       .find((one) => applies({ ...base, [one.key]: one.needed }) && accepts(plugin, scenario, one.key, one.needed));
-    const other = remedy && { key: remedy.key, now: String(remedy.now), needed: String(remedy.needed) };
-    return [diagnosisStrings[language].unused(key, other ?? null)];
+    const other = remedy && {
+      now: names.entry(remedy.key, remedy.now),
+      needed: names.entry(remedy.key, remedy.needed),
+    };
+    return [diagnosisStrings[language].unused(names.name(key), other ?? null)];
   });
 }
 
@@ -102,6 +108,7 @@ export function describeDefaultTimeouts(
   language: Language,
   timeouts: readonly Timeout[],
   world: World,
+  names = SETTING_KEYS,
 ): readonly string[] {
   const endedBy = ({ key, value }: Setting): readonly Timeout[] =>
     timeouts.filter(({ limits }) => limits.some((limit) => limit.key === key && limit.value === value));
@@ -112,7 +119,12 @@ export function describeDefaultTimeouts(
   return expired.map((setting) => {
     const clients = new Set(endedBy(setting).map(({ client }) => client));
     const canWait = !isBlocked && [...clients].some((client) => areConnected(world, [client, ...scenario.servers]));
-    return diagnosisStrings[language].defaultTimeout(setting.key, Number(setting.value), raised, canWait);
+    return diagnosisStrings[language].defaultTimeout(
+      names.name(setting.key),
+      Number(setting.value),
+      raised.map(names.name),
+      canWait,
+    );
   });
 }
 

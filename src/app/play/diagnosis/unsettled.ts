@@ -8,6 +8,7 @@ import { joinSentences } from '#base/prose.ts';
 import { slices } from '#hosts/event-loop.ts';
 import { completeSettings } from '#kernel/initial-world.ts';
 import type { Millis } from '#model/protocol.ts';
+import { settingTitles } from '#model/setting-titles.ts';
 import type { World } from '#model/world.ts';
 import { diagnosisStrings } from './strings/en.ts';
 import { findUnworkableSettings } from './unworkable-settings.ts';
@@ -41,7 +42,7 @@ export function describeUnsettled(state: LabState): ProblemInLanguage {
   return (language) => {
     const { unsettled, unworkable } = diagnosisStrings[language];
     const reasons = [
-      ...problems.map(unworkable),
+      ...problems.map((problem) => unworkable(problem, settingTitles(branch.plugin, language))),
       ...(heartbeats === null ? [] : [unsettled.lateHeartbeats(heartbeats.interval, heartbeats.timeout)]),
       ...(clients.length === 0 ? [] : [unsettled.requests(clients)]),
       ...(isLossy ? [unsettled.loss] : []),

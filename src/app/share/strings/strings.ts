@@ -1,5 +1,6 @@
 import { defineStrings, type Language } from '#model/language.ts';
 import { sentence, type Sentence } from '#model/sentence.ts';
+import { SETTING_KEYS, type SettingNames } from '#model/setting-names.ts';
 import { en, type DetailStrings } from './en.ts';
 import type { LoadError } from './load-error.ts';
 
@@ -11,7 +12,10 @@ export function detailed(say: (strings: DetailStrings) => string): Sentence {
 }
 
 /** A load error as a sentence. */
-export function explain(loadError: LoadError, language: Language): string {
-  const say = shareStrings[language].loadErrors[loadError.kind] as (loadError: LoadError) => string;
-  return say(loadError);
+export function explain(loadError: LoadError, language: Language, names = SETTING_KEYS): string {
+  const say = shareStrings[language].loadErrors[loadError.kind] as (
+    loadError: LoadError,
+    names: SettingNames,
+  ) => string;
+  return say(loadError, names);
 }

@@ -3,6 +3,7 @@ import type { Overload } from '#model/load-headline.ts';
 import type { Report } from '#model/load.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { sentence } from '#model/sentence.ts';
+import type { SettingNames } from '#model/setting-names.ts';
 import type { Scenario } from '#model/trace.ts';
 import type { Finding, Traffic, Unavailability } from '#model/traffic.ts';
 import { mainConfig } from '#protocols/balancer/node/settings.ts';
@@ -17,10 +18,14 @@ type Strings = typeof findingStrings.en;
 const BUSY_SHARE = 0.95;
 const EXCESS = 1.05;
 
-const finding = (kind: string, isWarning: boolean, say: (strings: Strings) => string): Finding => ({
+const finding = (
+  kind: string,
+  isWarning: boolean,
+  say: (strings: Strings, names: SettingNames) => string,
+): Finding => ({
   kind,
   isWarning,
-  text: sentence((language) => say(findingStrings[language])),
+  text: sentence((language, names) => say(findingStrings[language], names)),
 });
 
 function labelOf({ pool, nodes }: ProxyConfig, node: NodeId): string {
@@ -29,12 +34,17 @@ function labelOf({ pool, nodes }: ProxyConfig, node: NodeId): string {
 }
 
 /** Servers that were out for the same reasons, with the same settings, are named together. */
-function describeUnavailable(strings: Strings, config: ProxyConfig, { servers }: Traffic): string[] {
+function describeUnavailable(
+  strings: Strings,
+  config: ProxyConfig,
+  { servers }: Traffic,
+  names: SettingNames,
+): string[] {
   const groups = new Map<string, NodeId[]>();
   for (const [node, { unavailable }] of Object.entries(servers)) {
     const server = config.pool.servers[config.nodes.indexOf(node)];
     const reasons = (Object.keys(unavailable) as Unavailability[]).map((why) =>
-      why === 'ejected' ? strings.ejected(server!, config.pool.product === 'nginx') : strings.unavailable[why],
+      why === 'ejected' ? strings.ejected(server!, config.pool.product === 'nginx', names) : strings.unavailable[why],
     );
     const text = strings.either(reasons);
     if (reasons.length > 0) groups.set(text, [...(groups.get(text) ?? []), node]);
@@ -44,9 +54,9 @@ function describeUnavailable(strings: Strings, config: ProxyConfig, { servers }:
 
 function rejections(config: ProxyConfig, traffic: Traffic): Finding[] {
   return (Object.entries(traffic.rejections) as [RejectReason, number][]).map(([reason, count]) =>
-    finding(reason, false, (strings) =>
+    finding(reason, false, (strings, names) =>
       reason === 'no-server'
-        ? strings.noServer(count, describeUnavailable(strings, config, traffic))
+        ? strings.noServer(count, describeUnavailable(strings, config, traffic, names))
         : strings.rejected[reason](count),
     ),
   );
@@ -55,7 +65,9 @@ function rejections(config: ProxyConfig, traffic: Traffic): Finding[] {
 function failuresPassedOn({ pool }: ProxyConfig, { notRetried }: Traffic): Finding[] {
   const reasons = Object.entries(notRetried) as [NoRetryReason, number][];
   const isTcp = pool.mode === 'tcp';
-  return reasons.length === 0 ? [] : [finding('not-retried', false, (strings) => strings.notRetried(reasons, isTcp))];
+  return reasons.length === 0
+    ? []
+    : [finding('not-retried', false, (strings, names) => strings.notRetried(reasons, isTcp, names))];
 }
 
 /** The tries cover the whole run and the gauges do not, so a run with little time after its warm-up says too little. */
@@ -102,7 +114,9 @@ function earlyTimeouts(scenario: Scenario, { pool }: ProxyConfig, { cutShort }: 
     cutShort[stage] === undefined ? [] : [{ stage, count: cutShort[stage], limit: limits[stage] }],
   );
   if (stages.length === 0) return [];
-  return [finding('client-timeout', true, (strings) => strings.cutShort(stages, clientTimeout, clientDeadline))];
+  return [
+    finding('client-timeout', true, (strings, names) => strings.cutShort(stages, clientTimeout, clientDeadline, names)),
+  ];
 }
 
 export function explainRun(scenario: Scenario, report: Report): readonly Finding[] {

@@ -4,6 +4,7 @@ import { formatNumber, groupedQuantity, joinList, plural } from '#base/english.t
 import { defineStrings } from '#model/language.ts';
 import { LOAD_LIMITS } from '#model/load.ts';
 import type { Millis } from '#model/protocol.ts';
+import type { SettingNames } from '#model/setting-names.ts';
 import type { ServerTraffic } from '#model/traffic.ts';
 import type { NoRetryReason } from '#protocols/shared/proxy/node/notes.ts';
 
@@ -12,13 +13,13 @@ const time = (millis: Millis): string =>
 const rate = (perSecond: number): string => formatNumber(Number(perSecond.toFixed(perSecond < 10 ? 1 : 0)));
 const rejected = (count: number): string => `The balancer rejected ${groupedQuantity(count, 'request')}`;
 
-const NO_RETRIES: { readonly [reason in NoRetryReason]: string } = {
-  'not-listed': 'of a kind that it does not retry (retryOn)',
-  'not-idempotent': 'of POST requests that may have run (retryNonIdempotent)',
-  'no-tries-left': 'after the last permitted attempt (the “tries” setting)',
-  'retry-timeout': 'after the time for retries (retryTimeout)',
-  budget: 'with no retry budget left (retryBudget)',
-};
+const describeNoRetries = (names: SettingNames): { readonly [reason in NoRetryReason]: string } => ({
+  'not-listed': `of a kind that it does not retry (${names.name('retryOn')})`,
+  'not-idempotent': `of POST requests that may have run (${names.name('retryNonIdempotent')})`,
+  'no-tries-left': `after the last permitted attempt (${names.name('tries')})`,
+  'retry-timeout': `after the time for retries (${names.name('retryTimeout')})`,
+  budget: `with no retry budget left (${names.name('retryBudget')})`,
+});
 
 interface Overloaded {
   readonly label: string;
@@ -56,10 +57,10 @@ export const findingStrings = defineStrings('balancerFindings', {
   serversWere: (nodes: readonly string[], reasons: string) =>
     `${joinList(nodes)} ${plural(nodes.length, 'was', 'were')} ${reasons}`,
   either: (reasons: readonly string[]) => joinList(reasons, 'or'),
-  ejected: ({ maxFails, failTimeoutMs }: PoolServer, isNginx: boolean) =>
+  ejected: ({ maxFails, failTimeoutMs }: PoolServer, isNginx: boolean, names: SettingNames) =>
     isNginx
       ? `ejected by max_fails=${maxFails} for fail_timeout=${failTimeoutMs % 1_000 === 0 ? `${failTimeoutMs / 1_000}s` : `${failTimeoutMs}ms`}`
-      : `ejected by the circuit breaker (maxFails=${maxFails}) for at least ${time(failTimeoutMs)}`,
+      : `ejected by the circuit breaker (${names.entry('maxFails', maxFails)}) for at least ${time(failTimeoutMs)}`,
   unavailable: {
     'marked-down': 'marked down by health checks',
     disabled: 'disabled, draining or without weight',
@@ -72,19 +73,21 @@ export const findingStrings = defineStrings('balancerFindings', {
     'too-many-requests': (count: number) =>
       `${rejected(count)} because it had reached the lab’s limit of open requests.`,
   },
-  notRetried(reasons: readonly (readonly [NoRetryReason, number])[], isTcp: boolean): string {
-    const parts = reasons.map(([reason, count]) => `${groupedQuantity(count, 'failure')} ${NO_RETRIES[reason]}`);
+  notRetried(reasons: readonly (readonly [NoRetryReason, number])[], isTcp: boolean, names: SettingNames): string {
+    const parts = reasons.map(
+      ([reason, count]) => `${groupedQuantity(count, 'failure')} ${describeNoRetries(names)[reason]}`,
+    );
     const hint = isTcp && reasons.some(([reason]) => reason === 'not-listed');
     return `The balancer passed on ${joinList(parts)}.${hint ? ' In TCP mode, only a failed connect can be retried.' : ''}`;
   },
-  cutShort(stages: readonly Stage[], clientTimeout: Millis, clientDeadline: Millis): string {
+  cutShort(stages: readonly Stage[], clientTimeout: Millis, clientDeadline: Millis, names: SettingNames): string {
     const count = stages.reduce((sum, one) => sum + one.count, 0);
     const timeouts = joinList(
       stages.map(({ stage, limit }) => `${stage} timeout of ${time(limit)}`),
       'or',
     );
-    const own = `clientTimeout (${time(clientTimeout)})`;
-    const settings = clientDeadline > 0 ? `${own} or clientDeadline (${time(clientDeadline)})` : own;
+    const own = `${names.name('clientTimeout')} (${time(clientTimeout)})`;
+    const settings = clientDeadline > 0 ? `${own} or ${names.name('clientDeadline')} (${time(clientDeadline)})` : own;
     return `Clients gave up on ${groupedQuantity(count, 'attempt')} before the balancer’s ${timeouts} had expired. That was decided by the setting ${settings}, which is not part of a balancer’s configuration. Raise it to see what the balancer does.`;
   },
   repeatedWrites: (count: number) =>

@@ -3,6 +3,7 @@ import { cachedPerObject } from '#base/maps.ts';
 import { REDUNDANCY } from '#chunking/pipeline.ts';
 import type { ErasureCode } from '#chunking/reed-solomon.ts';
 import type { Env, NodeId, Setting } from '#model/protocol.ts';
+import type { SettingNames } from '#model/setting-names.ts';
 import { TIMEOUT_SETTINGS } from '#protocols/shared/client/node/settings.ts';
 import { settingErrors } from '#protocols/shared/kit/node/setting-error.ts';
 import { RAFT_GROUP } from '#protocols/raft/node/group.ts';
@@ -88,10 +89,10 @@ export const isChunkServer = (node: NodeId): boolean => /^s\d+$/.test(node);
 
 /** What can be wrong with the settings. `strings/errors.ts` has the messages. */
 export interface SettingProblems {
-  tooFewServers(redundancy: string, needed: number, servers: number): string;
-  tooManyServers(servers: number, limit: number): string;
-  chunkSizeNotPowerOfTwo(chunkSize: number): string;
-  uploadTimeoutTooShort(uploadTimeout: number, retryAfter: number): string;
+  tooFewServers(redundancy: string, needed: number, servers: number, names: SettingNames): string;
+  tooManyServers(servers: number, limit: number, names: SettingNames): string;
+  chunkSizeNotPowerOfTwo(chunkSize: number, names: SettingNames): string;
+  uploadTimeoutTooShort(uploadTimeout: number, retryAfter: number, names: SettingNames): string;
   wrongNodes(expected: readonly string[]): string;
 }
 

@@ -4,13 +4,14 @@ import type { SettingProblems } from '#protocols/file-store/node/settings.ts';
 import { errorMaker } from '#protocols/shared/kit/strings/errors.ts';
 
 const problems: SettingProblems = {
-  tooFewServers: (redundancy, needed, servers) =>
-    `redundancy=${redundancy} needs ${needed} chunk servers, one per part, but racks × serversPerRack is only ${servers}`,
-  tooManyServers: (servers, limit) => `racks × serversPerRack is ${servers}, and the limit is ${limit} chunk servers`,
-  chunkSizeNotPowerOfTwo: (chunkSize) =>
-    `content-defined chunks need a chunkSize that is a power of two, such as 256 or 512, but it is ${chunkSize}`,
-  uploadTimeoutTooShort: (uploadTimeout, retryAfter) =>
-    `with uploadTimeout=${uploadTimeout} and retryAfter=${retryAfter}, an upload could expire before its client retries; make uploadTimeout at least twice as long as retryAfter`,
+  tooFewServers: (redundancy, needed, servers, names) =>
+    `${names.entry('redundancy', redundancy)} needs ${needed} chunk servers, one per part, but ${names.name('racks')} × ${names.name('serversPerRack')} is only ${servers}`,
+  tooManyServers: (servers, limit, names) =>
+    `${names.name('racks')} × ${names.name('serversPerRack')} is ${servers}, and the limit is ${limit} chunk servers`,
+  chunkSizeNotPowerOfTwo: (chunkSize, names) =>
+    `content-defined chunks need a ${names.name('chunkSize')} that is a power of two, such as 256 or 512, but it is ${chunkSize}`,
+  uploadTimeoutTooShort: (uploadTimeout, retryAfter, names) =>
+    `with ${names.entry('uploadTimeout', uploadTimeout)} and ${names.entry('retryAfter', retryAfter)}, an upload could expire before its client retries; make ${names.name('uploadTimeout')} at least twice as long as ${names.name('retryAfter')}`,
   wrongNodes: (expected) => `the file store’s servers follow from its settings, and must be ${expected.join(', ')}`,
 };
 

@@ -3,6 +3,7 @@
  * replica: WINDOW), so a server that knows all slots up to s - WINDOW knows the members of slot s.
  */
 import type { Env, NodeId } from '#model/protocol.ts';
+import type { SettingNames } from '#model/setting-names.ts';
 import { settingErrors } from '#protocols/shared/kit/node/setting-error.ts';
 import { splitList } from '#protocols/shared/kit/node/settings.ts';
 import { lacks } from './corrections.ts';
@@ -12,8 +13,8 @@ import type { Configuration, ServerState } from './state.ts';
 
 /** The possible problems with a setting. Their messages are in `strings/en-errors.ts`. */
 export interface SettingProblems {
-  noSuchMember(odd: string, servers: readonly NodeId[]): string;
-  memberTwice(text: string): string;
+  noSuchMember(odd: string, servers: readonly NodeId[], names: SettingNames): string;
+  memberTwice(text: string, names: SettingNames): string;
 }
 
 const problem = settingErrors<SettingProblems>();

@@ -17,7 +17,7 @@ export const multiPaxosErrorsEnglish = {
   belowVote: (promised: string, slot: number, ballot: string) =>
     `promised ${promised} is below ballot ${ballot}, which is accepted in slot ${slot}; promised must be at least as high`,
   adminInSlot: (command: string) => `'${command}' is an admin command and cannot be on a disk; send it as a request`,
-  noSuchMember: (odd, servers) =>
-    `the setting 'members' names '${odd}', which is not a server; the servers are ${servers.join(', ')}`,
-  memberTwice: (text) => `the setting 'members' names a server twice: ${text}`,
+  noSuchMember: (odd, servers, names) =>
+    `the setting ${names.quoted('members')} names '${odd}', which is not a server; the servers are ${servers.join(', ')}`,
+  memberTwice: (text, names) => `the setting ${names.quoted('members')} names a server twice: ${text}`,
 } satisfies SettingProblems & { readonly [problem: string]: unknown };

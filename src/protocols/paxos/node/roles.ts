@@ -4,14 +4,15 @@
  * Spiegelman 2016). In a grid, rows are phase 1 quorums and columns are phase 2 quorums.
  */
 import type { Env, NodeId } from '#model/protocol.ts';
+import type { SettingNames } from '#model/setting-names.ts';
 import { settingErrors } from '#protocols/shared/kit/node/setting-error.ts';
 import { ruleOn } from './rules.ts';
 import { numberSetting } from './settings.ts';
 
 /** The possible problems with a setting. Their messages are in `strings/en-errors.ts`. */
 export interface SettingProblems {
-  notAServer(key: string, word: string, servers: readonly NodeId[]): string;
-  namedTwice(key: string, text: string): string;
+  notAServer(key: string, word: string, servers: readonly NodeId[], names: SettingNames): string;
+  namedTwice(key: string, text: string, names: SettingNames): string;
   noGrid(acceptors: number, columns: number): string;
 }
 

@@ -4,9 +4,9 @@ import type { SettingProblems } from '#protocols/paxos/node/roles.ts';
 
 /** `shown` is JSON, and `field` is the name of a disk field. */
 export const paxosErrorsEnglish = {
-  notAServer: (setting, word, servers) =>
-    `'${word}' in the setting ${setting} is not a server; the servers are ${servers.join(', ')}`,
-  namedTwice: (setting, text) => `the setting ${setting} names a server twice: ${text}`,
+  notAServer: (setting, word, servers, names) =>
+    `'${word}' in the setting ${names.name(setting)} is not a server; the servers are ${servers.join(', ')}`,
+  namedTwice: (setting, text, names) => `the setting ${names.name(setting)} names a server twice: ${text}`,
   noGrid: (acceptors, columns) =>
     `${acceptors} acceptors do not fill a grid of ${columns} columns; ${acceptors} must be a multiple of the number of columns`,
   notACommand: (word: string) => `'${word}' is not a command; expected 'propose x' or 'read'`,

@@ -1,5 +1,6 @@
 /** Reads the options whose values are text, in each product's own syntax. */
 import type { Millis, NodeId, Plain } from '#model/protocol.ts';
+import type { SettingNames } from '#model/setting-names.ts';
 import { TIME_UNITS_MS, unquote, withoutTrailer } from '#model/setting-value.ts';
 import { settingErrors } from '#protocols/shared/kit/node/setting-error.ts';
 import type { Preset, Product } from './settings.ts';
@@ -8,17 +9,17 @@ import type { WriteConcern } from './state.ts';
 /** What can be wrong with the settings. `strings/en-errors.ts` has the messages. */
 export interface SettingProblems {
   foreignOption(key: string, preset: Preset, owners: readonly Preset[], product: Product): string;
-  notADuration(key: string, value: string): string;
-  notASize(key: string, value: string): string;
+  notADuration(key: string, value: string, names: SettingNames): string;
+  notASize(key: string, value: string, names: SettingNames): string;
   notStandbyNames(value: string): string;
   unquotedStandby(name: string): string;
   notAStandby(name: string, members: readonly NodeId[]): string;
   notAWriteConcern(value: string): string;
-  tooFewReplicas(key: string, value: string, needed: number, available: number): string;
-  onlyMysqlContinues(): string;
-  monitorNeedsServers(): string;
-  leaseNeedsMonitor(): string;
-  electionNeedsFencing(): string;
+  tooFewReplicas(key: string, value: string, needed: number, available: number, names: SettingNames): string;
+  onlyMysqlContinues(names: SettingNames): string;
+  monitorNeedsServers(names: SettingNames): string;
+  leaseNeedsMonitor(names: SettingNames): string;
+  electionNeedsFencing(names: SettingNames): string;
 }
 
 export const settingError = settingErrors<SettingProblems>();

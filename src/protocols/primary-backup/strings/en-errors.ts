@@ -17,8 +17,10 @@ function expected(option: Setting): string {
 const settingProblems: SettingProblems = {
   foreignOption: (key, preset, owners, product) =>
     `${key} is not an option of the preset ${preset}; choose the preset ${owners.join(' or ')}, or use one of: ${optionsOf(product)}`,
-  notADuration: (key, value) => `'${value}' is not a valid value for ${key}; use a time like 500ms, 60s or 5min`,
-  notASize: (key, value) => `'${value}' is not a valid size for ${key}; use a size like 64kb or 16MB`,
+  notADuration: (key, value, names) =>
+    `'${value}' is not a valid value for ${names.name(key)}; use a time like 500ms, 60s or 5min`,
+  notASize: (key, value, names) =>
+    `'${value}' is not a valid size for ${names.name(key)}; use a size like 64kb or 16MB`,
   notStandbyNames: (value) =>
     `'${value}' is not a valid value for synchronous_standby_names; use a value like n2, FIRST 1 (n2, n3) or ANY 2 (*), or leave it empty`,
   unquotedStandby: (name) =>
@@ -26,15 +28,16 @@ const settingProblems: SettingProblems = {
   notAStandby: (name, members) =>
     `synchronous_standby_names names '${name}', which is not a database server; name the servers accordingly, or use * or some of: ${members.join(', ')}`,
   notAWriteConcern: (value) => `'${value}' is not a valid value for w; use majority, or a number of servers from 1 up`,
-  tooFewReplicas: (key, value, needed, available) =>
-    `${key}=${value} needs ${replicas(needed)}, but only ${available} can take part; add servers or change the value`,
-  onlyMysqlContinues: () =>
-    'rejoin=continue needs the preset mysql-semisync, because only MySQL lets a diverged server follow',
-  monitorNeedsServers: () =>
-    'failover=monitor needs at least 3 servers, because the last server is the monitor and holds no data',
-  electionNeedsFencing: () =>
-    'fencing=none needs failover=operator or failover=monitor, because in an election a later epoch always ends the earlier one',
-  leaseNeedsMonitor: () => 'fencing=lease needs failover=monitor, because the monitor grants the lease',
+  tooFewReplicas: (key, value, needed, available, names) =>
+    `${names.entry(key, value)} needs ${replicas(needed)}, but only ${available} can take part; add servers or change the value`,
+  onlyMysqlContinues: (names) =>
+    `${names.entry('rejoin', 'continue')} needs the preset mysql-semisync, because only MySQL lets a diverged server follow`,
+  monitorNeedsServers: (names) =>
+    `${names.entry('failover', 'monitor')} needs at least 3 servers, because the last server is the monitor and holds no data`,
+  electionNeedsFencing: (names) =>
+    `${names.entry('fencing', 'none')} needs ${names.entry('failover', 'operator')} or ${names.entry('failover', 'monitor')}, because in an election a later epoch always ends the earlier one`,
+  leaseNeedsMonitor: (names) =>
+    `${names.entry('fencing', 'lease')} needs ${names.entry('failover', 'monitor')}, because the monitor grants the lease`,
 };
 
 export const errorsEnglish = {

@@ -1,11 +1,12 @@
 /** Error messages for settings and initial disks. `shown` and `value` are JSON, and `index` is a log index. */
 import { notServers } from '#protocols/shared/kit/strings/en-disk-errors.ts';
 import type { NodeId } from '#model/protocol.ts';
+import type { SettingNames } from '#model/setting-names.ts';
 import type { SettingProblems } from '#protocols/raft/node/configuration.ts';
 
 export const raftErrorsEnglish = {
-  notAServer: (setting: string, word: string, servers: readonly NodeId[]) =>
-    `the setting '${setting}' names '${word}', which is not a server; servers are ${servers.join(', ')}`,
+  notAServer: (setting: string, word: string, servers: readonly NodeId[], names: SettingNames) =>
+    `the setting ${names.quoted(setting)} names '${word}', which is not a server; servers are ${servers.join(', ')}`,
   notADisk: (shown: string) =>
     `a disk must be an object like {"currentTerm": 1, "votedFor": null, "log": [1, 1]}, not ${shown}`,
   notServers,

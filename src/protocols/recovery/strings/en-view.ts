@@ -33,8 +33,8 @@ export const PROBLEMS: { readonly [problem in RecoveryProblem]: (target: string)
   'target-not-reached': (target) => `Recovery ended before the configured recovery target (${target}) was reached.`,
   'not-consistent': () =>
     'The requested stop point is before the consistent recovery point, which is the end of the backup.',
-  gap: () => 'A segment is missing from the archive, and strictRecovery is on.',
-  'backup-after-target': (target) => `No backup ends before the target (${target}), and strictRecovery is on.`,
+  gap: () => 'A segment is missing from the archive, and strict recovery is on.',
+  'backup-after-target': (target) => `No backup ends before the target (${target}), and strict recovery is on.`,
 };
 
 export const REJECTIONS: { readonly [why in Rejection]: string } = {

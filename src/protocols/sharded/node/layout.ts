@@ -1,5 +1,6 @@
 /** Group membership and key placement, which any node can compute from the scenario and a configuration. */
 import type { Env, NodeId } from '#model/protocol.ts';
+import type { SettingNames } from '#model/setting-names.ts';
 import { crc16 } from '#placement/hashes/checksums.ts';
 import { murmur3x32 } from '#placement/hashes/murmur3.ts';
 import { rebalanced } from '#placement/balance.ts';
@@ -16,7 +17,7 @@ export type Membership = Pick<Env, 'servers' | 'config'>;
 
 /** Errors in settings. Their text is defined in the strings file. */
 export interface SettingProblems {
-  tooFewServers(needed: number, servers: number): string;
+  tooFewServers(needed: number, servers: number, names: SettingNames): string;
 }
 
 const problem = settingErrors<SettingProblems>();

@@ -42,7 +42,9 @@ export function explainLatency({ latency, latencyParts, holdUps }: Report): read
 export function findClientTimeouts(scenario: Scenario, { holdUps }: Report): readonly Finding[] {
   const count = totalOf(holdUps?.expired ?? {});
   const { clientTimeout, clientDeadline } = settingsOf(scenario);
-  const text = reviewSentence(({ clientTimeouts }) => clientTimeouts(count, clientTimeout, clientDeadline));
+  const text = reviewSentence(({ clientTimeouts }, names) =>
+    clientTimeouts(count, clientTimeout, clientDeadline, names),
+  );
   return count === 0 ? [] : [{ kind: 'client-timeout', isWarning: true, text }];
 }
 

@@ -1,6 +1,7 @@
 /** The store's settings. Where a setting can be switched off, 0 does that. */
 import { POOL_SETTINGS } from '#balancing/settings.ts';
 import type { Env, Plain, Setting } from '#model/protocol.ts';
+import type { SettingNames } from '#model/setting-names.ts';
 import { settingErrors } from '#protocols/shared/kit/node/setting-error.ts';
 import { STRICT_FSYNC } from '#protocols/shared/kit/node/settings.ts';
 import { GENERATOR_SETTINGS, WORK_SETTINGS, type ConfigOf } from '#protocols/shared/load/node/settings.ts';
@@ -117,13 +118,19 @@ export const FIXED_BALANCER_CONFIG: Env['config'] = {
 /** What can be wrong with the settings. `strings/errors.ts` has the messages. */
 export interface SettingProblems {
   tooManyNodes(nodes: number, limit: number): string;
-  primaryNeedsReplica(replication: Replication): string;
-  timeoutBelowPing(failureTimeout: number, pingInterval: number): string;
-  writesNeedCustom(workload: string): string;
-  locksNeedUpdates(): string;
-  emptyZones(zones: number, copies: number, routers: number): string;
-  readsNeedRaft(readFrom: string, replication: Replication): string;
-  electionTimeoutTooShort(timeout: number, least: number, zoneLatency: number, diskLatency: number): string;
+  primaryNeedsReplica(replication: Replication, names: SettingNames): string;
+  timeoutBelowPing(failureTimeout: number, pingInterval: number, names: SettingNames): string;
+  writesNeedCustom(workload: string, names: SettingNames): string;
+  locksNeedUpdates(names: SettingNames): string;
+  emptyZones(zones: number, copies: number, routers: number, names: SettingNames): string;
+  readsNeedRaft(readFrom: string, replication: Replication, names: SettingNames): string;
+  electionTimeoutTooShort(
+    timeout: number,
+    least: number,
+    zoneLatency: number,
+    diskLatency: number,
+    names: SettingNames,
+  ): string;
   wrongNodes(expected: readonly string[]): string;
 }
 

@@ -2,6 +2,7 @@
 import { exactDuration, formatNumber, groupedQuantity, joinList, plural } from '#base/english.ts';
 import type { LatencyPart } from '#model/latency-parts.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
+import type { SettingNames } from '#model/setting-names.ts';
 import { titledTexts } from '#protocols/shared/kit/strings/texts.ts';
 
 type WrongCounts = readonly (readonly [property: string, count: number])[];
@@ -53,8 +54,8 @@ const AVAILABLE = 'At most 1 % of the requests may fail, and throughput must ret
 const RECOVERS = 'Within 3 s after that, throughput must return to 90 %, with no requests piling up.';
 
 export const reviewEnglish = {
-  clientTimeouts: (count: number, timeout: Millis, deadline: Millis) =>
-    `${groupedQuantity(count, 'request')} timed out: clientTimeout is ${exactDuration(timeout)}${deadline > 0 ? ` and clientDeadline is ${exactDuration(deadline)}` : ''}.`,
+  clientTimeouts: (count: number, timeout: Millis, deadline: Millis, names: SettingNames) =>
+    `${groupedQuantity(count, 'request')} timed out: ${names.name('clientTimeout')} is ${exactDuration(timeout)}${deadline > 0 ? ` and ${names.name('clientDeadline')} is ${exactDuration(deadline)}` : ''}.`,
   unusedLinks: (at: number, line: string) =>
     `At ${at}ms, “${line}” has no effect, because these nodes never send each other messages.`,
   warnings: {

@@ -7,24 +7,25 @@ import type { SettingProblems } from '#protocols/store/node/settings.ts';
 const problems: SettingProblems = {
   tooManyNodes: (nodes, limit) =>
     `these settings need ${nodes} nodes, and the limit is ${limit}; use fewer shards (including the spare or added ones), copies or routers`,
-  primaryNeedsReplica: (replication) =>
-    `replication=${replication} needs a replica besides the primary; set copies to 2 or more`,
-  timeoutBelowPing: (failureTimeout, pingInterval) =>
-    `with failureTimeout=${failureTimeout} and pingInterval=${pingInterval}, the monitor would suspect every node between two pings; make failureTimeout the longer one`,
-  writesNeedCustom: (workload) => `workload=${workload} has its own share of writes; set workload=custom to choose one`,
-  locksNeedUpdates: () =>
-    'locks protect read-modify-write requests, which only YCSB F has; set workload=ycsb-f or locks=none',
-  emptyZones: (zones, copies, routers) =>
-    `with copies=${copies} and routers=${routers}, some of the ${zones} zones would be empty; use fewer zones or more copies`,
-  readsNeedRaft: (readFrom, replication) =>
-    `readFrom=${readFrom} is implemented only for Raft, not for replication=${replication}; set replication=raft or readFrom=leader`,
-  electionTimeoutTooShort: (timeout, least, zoneLatency, diskLatency) => {
+  primaryNeedsReplica: (replication, names) =>
+    `${names.entry('replication', replication)} needs a replica besides the primary; set ${names.name('copies')} to 2 or more`,
+  timeoutBelowPing: (failureTimeout, pingInterval, names) =>
+    `with ${names.entry('failureTimeout', failureTimeout)} and ${names.entry('pingInterval', pingInterval)}, the monitor would suspect every node between two pings; make ${names.name('failureTimeout')} the longer one`,
+  writesNeedCustom: (workload, names) =>
+    `${names.entry('workload', workload)} has its own share of writes; set ${names.entry('workload', 'custom')} to choose one`,
+  locksNeedUpdates: (names) =>
+    `locks protect read-modify-write requests, which only YCSB F has; set ${names.entry('workload', 'ycsb-f')} or ${names.entry('locks', 'none')}`,
+  emptyZones: (zones, copies, routers, names) =>
+    `with ${names.entry('copies', copies)} and ${names.entry('routers', routers)}, some of the ${zones} zones would be empty; use fewer zones or more copies`,
+  readsNeedRaft: (readFrom, replication, names) =>
+    `${names.entry('readFrom', readFrom)} is implemented only for Raft, not for ${names.entry('replication', replication)}; set ${names.entry('replication', 'raft')} or ${names.entry('readFrom', 'leader')}`,
+  electionTimeoutTooShort: (timeout, least, zoneLatency, diskLatency, names) => {
     const delays = [
       ...(zoneLatency > 0 ? [`a round trip between zones (${2 * zoneLatency} ms)`] : []),
       ...(diskLatency > 0 ? [`two fsyncs (${2 * diskLatency} ms)`] : []),
     ];
     const why = delays.length > 0 ? `, because a vote takes ${joinList(delays)}` : '';
-    return `electionTimeout=${timeout} is too short to elect and keep a leader${why}; set it to ${least} or more, or to 0, which chooses a suitable value`;
+    return `${names.entry('electionTimeout', timeout)} is too short to elect and keep a leader${why}; set it to ${least} or more, or to 0, which chooses a suitable value`;
   },
   wrongNodes: (expected) => `the store’s nodes follow from its settings, and must be ${expected.join(', ')}`,
 };

@@ -1,5 +1,6 @@
 /** The settings of two-phase commit: variant, roles and timeouts. */
 import type { Env, NodeId, Setting } from '#model/protocol.ts';
+import type { SettingNames } from '#model/setting-names.ts';
 import { settingErrors } from '#protocols/shared/kit/node/setting-error.ts';
 import { splitList, settingsOf } from '#protocols/shared/kit/node/settings.ts';
 import { TRANSACTION_TIMEOUTS } from '#protocols/shared/transactions/node/service.ts';
@@ -9,8 +10,8 @@ import { opposite, type Decision, type Nodes } from './state.ts';
 
 /** Possible errors in the settings. Their messages are defined in `strings/`. */
 export interface SettingProblems {
-  namedTwice(setting: string, text: string): string;
-  notAServer(setting: string, word: string, servers: Nodes): string;
+  namedTwice(setting: string, text: string, names: SettingNames): string;
+  notAServer(setting: string, word: string, servers: Nodes, names: SettingNames): string;
 }
 
 const problem = settingErrors<SettingProblems>();

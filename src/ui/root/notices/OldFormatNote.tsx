@@ -3,6 +3,7 @@ import { useState } from 'react';
 import type { Provenance } from '#app/share/provenance.ts';
 import { shareStrings } from '#app/share/strings/strings.ts';
 import { joinSentences } from '#base/prose.ts';
+import { settingTitles } from '#model/setting-titles.ts';
 import { useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import styles from './Notices.module.css';
 import { Note } from './Note.tsx';
@@ -13,6 +14,8 @@ export function OldFormatNote({ provenance }: { readonly provenance: Provenance 
   // A run that goes on with the current code has the later rules.
   const off = useLabState(({ branch }) => branch.scenario.off);
   const fixes = omittedFixes && { ...omittedFixes, rules: omittedFixes.rules.filter((id) => off.includes(id)) };
+  const { plugin, language } = useLabState(({ plugin, language }) => ({ plugin, language }));
+  const titleOf = (id: string): string => plugin.strings[language].rules[id]?.title ?? id;
   const [dismissed, setDismissed] = useState<object | null>(null);
   const subject = omittedFixes ?? provenance;
   if (dismissed === subject || (fixes && fixes.rules.length + fixes.settings.length + fixes.corrections === 0))
@@ -25,7 +28,10 @@ export function OldFormatNote({ provenance }: { readonly provenance: Provenance 
       ) : (
         <details className={styles.text} open={fixes.fileFormat !== null}>
           <summary>{joinSentences([...corrected, strings.summary(fixes)])}</summary>
-          {joinSentences([strings.list(fixes), strings.remedy(fixes)])}
+          {joinSentences([
+            strings.list({ ...fixes, rules: fixes.rules.map(titleOf) }, settingTitles(plugin, language)),
+            strings.remedy(fixes),
+          ])}
         </details>
       )}
     </Note>

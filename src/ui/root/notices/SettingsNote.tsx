@@ -9,6 +9,7 @@ import { diagnosisStrings } from '#app/play/diagnosis/strings/en.ts';
 import { timeoutsAt } from '#app/run/timeouts.ts';
 import { joinSentences } from '#base/prose.ts';
 import { raisedTimes } from '#model/changed-settings.ts';
+import { settingTitles } from '#model/setting-titles.ts';
 import type { Scenario } from '#model/trace.ts';
 import type { UnworkableSetting } from '#model/unworkable-settings.ts';
 import { useLabState } from '#ui/shared/use-lab.ts';
@@ -27,27 +28,30 @@ export function SettingsNote({ problems, isChosen }: SettingsNoteProps) {
     scenario: branch.scenario,
     language,
   }));
+  const names = useMemo(() => settingTitles(plugin, language), [plugin, language]);
   const { overridden, hasRaisedTime } = useMemo(
     () => ({
       overridden: isChosen
         ? [
-            ...describeLimitedSettings(plugin, scenario, language),
-            ...describeUnusedSettings(plugin, scenario, language),
+            ...describeLimitedSettings(plugin, scenario, language, names),
+            ...describeUnusedSettings(plugin, scenario, language, undefined, names),
           ]
         : [],
       hasRaisedTime: isChosen && raisedTimes(plugin, scenario).length > 0,
     }),
-    [plugin, scenario, language, isChosen],
+    [plugin, scenario, language, names, isChosen],
   );
   const timedOut = useLabState(({ branch, cursor }) => {
     if (!hasRaisedTime) return '';
     const { world } = branch.moments[cursor]!;
-    return joinSentences(describeDefaultTimeouts(plugin, scenario, language, timeoutsAt(branch, cursor), world));
+    return joinSentences(describeDefaultTimeouts(plugin, scenario, language, timeoutsAt(branch, cursor), world, names));
   });
   const [dismissed, setDismissed] = useState<readonly (readonly [Scenario, string])[]>([]);
-  const warnings = [...problems.map(diagnosisStrings[language].unworkable), ...overridden, timedOut].filter(
-    (text) => text !== '' && !dismissed.some(([of, seen]) => of === scenario && seen === text),
-  );
+  const warnings = [
+    ...problems.map((problem) => diagnosisStrings[language].unworkable(problem, names)),
+    ...overridden,
+    timedOut,
+  ].filter((text) => text !== '' && !dismissed.some(([of, seen]) => of === scenario && seen === text));
   if (warnings.length === 0) return null;
   return (
     <Note isWarning dismiss={() => setDismissed([...dismissed, ...warnings.map((text) => [scenario, text] as const)])}>

@@ -82,7 +82,7 @@ test('the ring suggests a crash of n3, but not right after the user has crashed 
 test.each<[Scenario['config'], string, string]>([
   [{}, 'the time limit is 5 s', 'giveUpAfter is 5 s'],
   [{ batch: 4 }, 'the time limit is 5 s', 'giveUpAfter is 5 s'],
-  [{ giveUpAfter: 2_000 }, 'giveUpAfter is 2 s', 'giveUpAfter is 2 s'],
+  [{ giveUpAfter: 2_000 }, '“Client gives up after” is 2 s', 'giveUpAfter is 2 s'],
 ])('with the settings %o, the page says “%s”, and the command line “%s”', async (config, onPage, printed) => {
   const plan = parsePlan('0ms crash n1\n0ms crash n2\n10ms request c1 put x 1');
   const lab = await idleLab(raft, { ...raft.scenarios[0]!.scenario, servers: ['n1', 'n2', 'n3'], config, plan }, 5_100);

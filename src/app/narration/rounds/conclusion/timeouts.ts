@@ -6,13 +6,14 @@ import { timeoutsAt } from '#app/run/timeouts.ts';
 import { groupBy } from '#base/maps.ts';
 import { raisedTimes } from '#model/changed-settings.ts';
 import type { Conclusion, EndOfRun, Summary } from '#model/conclusion.ts';
+import { SETTING_KEYS } from '#model/setting-names.ts';
 
 /**
  * These facts follow all others, because a fault that explains a failure matters more than the timer that ended the wait.
  * After the user has raised a time, they are shown even if the others take up all the room.
  */
 export function tellTimeouts(
-  { language, plugin, hidesKeys }: Voice,
+  { language, plugin, settingNames = SETTING_KEYS }: Voice,
   branch: Branch,
   end: EndOfRun,
   { counted }: Summary,
@@ -27,7 +28,10 @@ export function tellTimeouts(
   return [...groups.values()].map((group) => {
     const { op, limits } = group[0]!;
     const only = group.length === 1 ? operations.find((one) => one.op === op) : undefined;
-    const reason = hidesKeys ? strings.limits(limits.map(({ value }) => value)) : strings.namedLimits(limits);
+    const reason =
+      settingNames === null
+        ? strings.limits(limits.map(({ value }) => value))
+        : strings.namedLimits(limits, settingNames);
     const text =
       only === undefined
         ? strings.severalTimedOut(group.length, reason)

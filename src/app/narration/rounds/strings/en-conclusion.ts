@@ -4,6 +4,7 @@ import type { TimeLimit } from '#checks/timeouts.ts';
 import type { WriteFate } from '#model/conclusion.ts';
 import { defineStrings } from '#model/language.ts';
 import type { NodeId, Outcome } from '#model/protocol.ts';
+import type { SettingNames } from '#model/setting-names.ts';
 import { does, nodeList, requestText, writeList, writesDo } from '#model/strings/en-phrases.ts';
 import { withCause } from '#model/wording.ts';
 
@@ -101,8 +102,8 @@ const en = {
   timedOut: (client: NodeId, command: string, limits: string) =>
     `${client}’s ${requestText(command)} timed out: ${limits}.`,
   severalTimedOut: (count: number, limits: string) => `${groupedQuantity(count, 'request')} timed out: ${limits}.`,
-  namedLimits: (limits: readonly TimeLimit[]) =>
-    joinList(limits.map(({ key, value }) => `${key} is ${exactDuration(value)}`)),
+  namedLimits: (limits: readonly TimeLimit[], names: SettingNames) =>
+    joinList(limits.map(({ key, value }) => `${names.name(key)} is ${exactDuration(value)}`)),
   limits: (values: readonly number[]) =>
     `the time ${values.length === 1 ? 'limit is' : 'limits are'} ${joinList(values.map((value) => exactDuration(value)))}`,
   neverReceived: (writes: Writes, obstacle: Obstacle | null) =>

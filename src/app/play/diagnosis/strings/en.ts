@@ -2,6 +2,7 @@
 import { exactDuration, joinList, plural } from '#base/english.ts';
 import { defineStrings } from '#model/language.ts';
 import type { Millis } from '#model/protocol.ts';
+import type { SettingNames } from '#model/setting-names.ts';
 import type { UnworkableSetting, ValueInForce } from '#model/unworkable-settings.ts';
 
 const en = {
@@ -13,21 +14,24 @@ const en = {
     mayBeLuck: 'The same actions pass with the current code, but perhaps only because the timing differs.',
     rerun: 'Run the current code',
   },
-  limited: ({ key, value, needs }: ValueInForce, asked: number, isTime: boolean, hasRemedy: boolean): string => {
+  limited: (
+    { key, value, needs }: ValueInForce,
+    asked: number,
+    isTime: boolean,
+    hasRemedy: boolean,
+    names: SettingNames,
+  ): string => {
     const [wanted, used] = isTime ? [asked, value].map(exactDuration) : [asked, value];
     return needs === null
-      ? `${key} is ${wanted}, but the run uses ${used}, because there are too few servers.`
-      : `${key} is ${wanted}, but the run uses ${used}, because of ${needs[0]}.${hasRemedy ? ` Set ${needs.join('=')} to get ${wanted}.` : ''}`;
+      ? `${names.name(key)} is ${wanted}, but the run uses ${used}, because there are too few servers.`
+      : `${names.name(key)} is ${wanted}, but the run uses ${used}, because of ${names.name(needs[0])}.${hasRemedy ? ` Set ${names.entry(...needs)} to get ${wanted}.` : ''}`;
   },
   capped: (key: string, asked: number, used: number) =>
     `${key} is ${asked}, but the run uses ${used}, which is the most that the lab models.`,
-  unused: (
-    key: string,
-    other: { readonly key: string; readonly now: string; readonly needed: string } | null,
-  ): string =>
+  unused: (key: string, other: { readonly now: string; readonly needed: string } | null): string =>
     other === null
       ? `${key} has no effect with the other settings.`
-      : `${key} has no effect with ${other.key}=${other.now}. Set ${other.key}=${other.needed} to use it.`,
+      : `${key} has no effect with ${other.now}. Set ${other.needed} to use it.`,
   defaultTimeout: (key: string, value: Millis, raised: readonly string[], canWait: boolean) =>
     `A request timed out with the setting ${key} still at its default of ${exactDuration(value)}, although ${joinList(raised)} ${plural(raised.length, 'was', 'were')} raised.${canWait ? ` Raise ${key} too.` : ''}`,
   unsettled: {
@@ -39,19 +43,19 @@ const en = {
     loss: 'The network keeps losing messages.',
     advice: 'Press “Next round” to watch it, or “Undo” to take back the change.',
   },
-  unworkable: (problem: UnworkableSetting): string => {
+  unworkable: (problem: UnworkableSetting, names: SettingNames): string => {
     const { setting } = problem;
     switch (problem.kind) {
       case 'no-voters':
-        return `No leader can be elected, because ${setting} names every server. Leave at least one voter.`;
+        return `No leader can be elected, because ${names.name(setting)} names every server. Leave at least one voter.`;
       case 'copies':
-        return `${setting}=${problem.needed} cannot be reached, because it is more than copies=${problem.available}. Lower it or raise copies.`;
+        return `${names.entry(setting, problem.needed)} cannot be reached, because it is more than ${names.entry('copies', problem.available)}. Lower it or raise ${names.name('copies')}.`;
       case 'members':
-        return `${setting}=${problem.needed} cannot be reached while the ring has only ${problem.available} ${problem.available === 1 ? 'member' : 'members'}. Lower it or add servers.`;
+        return `${names.entry(setting, problem.needed)} cannot be reached while the ring has only ${problem.available} ${problem.available === 1 ? 'member' : 'members'}. Lower it or add servers.`;
       case 'replicas':
-        return `${setting}=${problem.needed} cannot be reached, because the master has ${problem.available || 'no'} ${problem.available === 1 ? 'replica' : 'replicas'}. Lower it or add servers.`;
+        return `${names.entry(setting, problem.needed)} cannot be reached, because the master has ${problem.available || 'no'} ${problem.available === 1 ? 'replica' : 'replicas'}. Lower it or add servers.`;
       case 'timeout':
-        return `${setting} allows at most ${problem.wait} ms for a reply, but a round trip takes at least ${problem.roundTrip} ms. Raise it or lower the latency.`;
+        return `${names.name(setting)} allows at most ${problem.wait} ms for a reply, but a round trip takes at least ${problem.roundTrip} ms. Raise it or lower the latency.`;
     }
   },
 };

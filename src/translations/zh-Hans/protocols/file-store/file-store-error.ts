@@ -3,13 +3,14 @@ import type { fileStoreErrorStrings } from '#protocols/file-store/strings/errors
 import { list, zh } from '#translations/zh-Hans/zh-text.ts';
 
 export const table = translate<typeof fileStoreErrorStrings>('fileStoreError', {
-  tooFewServers: (redundancy, needed, servers) =>
-    zh`redundancy=${redundancy} 需要 ${needed} 个数据节点（每个片段一个），但 racks × serversPerRack 只有 ${servers}`,
-  tooManyServers: (servers, limit) => zh`racks × serversPerRack 等于 ${servers}，但数据节点最多只能有 ${limit} 个`,
-  chunkSizeNotPowerOfTwo: (chunkSize) =>
-    zh`内容定义分块要求 chunkSize 是 2 的幂，例如 256 或 512，但现在是 ${chunkSize}`,
-  uploadTimeoutTooShort: (uploadTimeout, retryAfter) =>
-    zh`uploadTimeout=${uploadTimeout} 且 retryAfter=${retryAfter} 时，客户端还没重试，上传就可能过期；请把 uploadTimeout 设为 retryAfter 的至少 2 倍`,
+  tooFewServers: (redundancy, needed, servers, names) =>
+    zh`${names.entry('redundancy', redundancy)} 需要 ${needed} 个数据节点（每个片段一个），但 ${names.name('racks')} × ${names.name('serversPerRack')} 只有 ${servers}`,
+  tooManyServers: (servers, limit, names) =>
+    zh`${names.name('racks')} × ${names.name('serversPerRack')} 等于 ${servers}，但数据节点最多只能有 ${limit} 个`,
+  chunkSizeNotPowerOfTwo: (chunkSize, names) =>
+    zh`内容定义分块要求 ${names.name('chunkSize')} 是 2 的幂，例如 256 或 512，但现在是 ${chunkSize}`,
+  uploadTimeoutTooShort: (uploadTimeout, retryAfter, names) =>
+    zh`${names.entry('uploadTimeout', uploadTimeout)} 且 ${names.entry('retryAfter', retryAfter)} 时，客户端还没重试，上传就可能过期；请把 ${names.name('uploadTimeout')} 设为 ${names.name('retryAfter')} 的至少 2 倍`,
   wrongNodes: (expected) => zh`文件存储的节点由设置决定，必须是 ${list(expected)}`,
   usage: '命令应写成“upload v1 sample 1”、“read v1”或“delete v1”这样的形式',
   badName: '文件名最多 24 个字符，只能包含英文字母、数字、点、连字符和下划线，并且以字母或数字开头',

@@ -17,6 +17,7 @@ export const table = translate<typeof multiPaxosErrorStrings>('multiPaxosError',
   belowVote: (promised, slot, ballot) =>
     zh`promised ${promised} 小于槽位 ${slot} 已接受的编号 ${ballot}；promised 不能比它小`,
   adminInSlot: (command) => zh`“${command}”是运维命令，不能放在磁盘上，请改用请求发送`,
-  noSuchMember: (odd, servers) => zh`设置 members 中的“${odd}”不是节点，现有的节点是 ${list(servers)}`,
-  memberTwice: (text) => zh`设置 members 中有重复的节点：${text}`,
+  noSuchMember: (odd, servers, names) =>
+    zh`设置${names.quoted('members')}中的“${odd}”不是节点，现有的节点是 ${list(servers)}`,
+  memberTwice: (text, names) => zh`设置${names.quoted('members')}中有重复的节点：${text}`,
 });

@@ -3,8 +3,9 @@ import type { paxosErrorStrings } from '#protocols/paxos/strings/errors.ts';
 import { list, zh } from '#translations/zh-Hans/zh-text.ts';
 
 export const table = translate<typeof paxosErrorStrings>('paxosError', {
-  notAServer: (setting, word, servers) => zh`设置 ${setting} 中的“${word}”不是节点，现有的节点是 ${list(servers)}`,
-  namedTwice: (setting, text) => zh`设置 ${setting} 中有重复的节点：${text}`,
+  notAServer: (setting, word, servers, names) =>
+    zh`设置 ${names.name(setting)} 中的“${word}”不是节点，现有的节点是 ${list(servers)}`,
+  namedTwice: (setting, text, names) => zh`设置 ${names.name(setting)} 中有重复的节点：${text}`,
   noGrid: (acceptors, columns) =>
     zh`${acceptors} 个 Acceptor 排不满 ${columns} 列的网格，${acceptors} 必须是列数的整数倍`,
   notACommand: (word) => zh`“${word}”不是命令，应写成“propose x”或“read”`,

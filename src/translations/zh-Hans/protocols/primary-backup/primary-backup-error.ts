@@ -14,8 +14,9 @@ function expected(option: Setting): string {
 export const table = translate<typeof primaryBackupErrorStrings>('primaryBackupError', {
   foreignOption: (key, preset, owners, product) =>
     zh`${key} 不是预设 ${preset} 的选项；请改用预设 ${joinList(owners, '或')}，或者使用以下选项：${optionsOf(product)}`,
-  notADuration: (key, value) => zh`“${value}”不是 ${key} 的有效值，请写成 500ms、60s 或 5min 这样的时间`,
-  notASize: (key, value) => zh`“${value}”不是 ${key} 的有效大小，请写成 64kb 或 16MB 这样的形式`,
+  notADuration: (key, value, names) =>
+    zh`“${value}”不是 ${names.name(key)} 的有效值，请写成 500ms、60s 或 5min 这样的时间`,
+  notASize: (key, value, names) => zh`“${value}”不是 ${names.name(key)} 的有效大小，请写成 64kb 或 16MB 这样的形式`,
   notStandbyNames: (value) =>
     `“${value}”不是 synchronous_standby_names 的有效值，请写成 n2、FIRST 1 (n2, n3) 或 ANY 2 (*) 这样的形式，也可以留空`,
   unquotedStandby: (name) =>
@@ -23,13 +24,16 @@ export const table = translate<typeof primaryBackupErrorStrings>('primaryBackupE
   notAStandby: (name, members) =>
     zh`synchronous_standby_names 中的“${name}”不是数据库节点；请给节点起相应的名称，或者改用 * 或以下节点：${list(members)}`,
   notAWriteConcern: (value) => `“${value}”不是 w 的有效值，请写 majority 或不小于 1 的节点数`,
-  tooFewReplicas: (key, value, needed, available) =>
-    zh`${key}=${value} 需要 ${needed} 个从节点，但只有 ${available} 个能参与；请添加节点或修改该值`,
-  onlyMysqlContinues: () => 'rejoin=continue 需要预设 mysql-semisync，因为只有 MySQL 允许已分叉的节点继续复制',
-  monitorNeedsServers: () => 'failover=monitor 至少需要 3 个节点，因为最后一个节点是监控节点，不保存数据',
-  electionNeedsFencing: () =>
-    'fencing=none 需要 failover=operator 或 failover=monitor，因为采用选举时，新的 epoch 总会终结旧的 epoch',
-  leaseNeedsMonitor: () => 'fencing=lease 需要 failover=monitor，因为租约由监控节点授予',
+  tooFewReplicas: (key, value, needed, available, names) =>
+    zh`${names.entry(key, value)} 需要 ${needed} 个从节点，但只有 ${available} 个能参与；请添加节点或修改该值`,
+  onlyMysqlContinues: (names) =>
+    zh`${names.entry('rejoin', 'continue')} 需要预设 mysql-semisync，因为只有 MySQL 允许已分叉的节点继续复制`,
+  monitorNeedsServers: (names) =>
+    zh`${names.entry('failover', 'monitor')} 至少需要 3 个节点，因为最后一个节点是监控节点，不保存数据`,
+  electionNeedsFencing: (names) =>
+    zh`${names.entry('fencing', 'none')} 需要 ${names.entry('failover', 'operator')} 或 ${names.entry('failover', 'monitor')}，因为采用选举时，新的 epoch 总会终结旧的 epoch`,
+  leaseNeedsMonitor: (names) =>
+    zh`${names.entry('fencing', 'lease')} 需要 ${names.entry('failover', 'monitor')}，因为租约由监控节点授予`,
   noDisks: '此协议不支持设置初始磁盘内容，请用计划写入数据',
   badValue: (option, value) => zh`“${value}”不是 ${option.key} 的有效值，应为 ${expected(option)}`,
   notAnOption: (name, product) =>

@@ -4,7 +4,8 @@ import { notServers } from '#translations/zh-Hans/protocols/shared/kit/zh-disk-e
 import { list, zh } from '#translations/zh-Hans/zh-text.ts';
 
 export const table = translate<typeof raftErrorStrings>('raftError', {
-  notAServer: (setting, word, servers) => zh`设置“${setting}”中的“${word}”不是节点，现有的节点是 ${list(servers)}`,
+  notAServer: (setting, word, servers, names) =>
+    zh`设置${names.quoted(setting)}中的“${word}”不是节点，现有的节点是 ${list(servers)}`,
   notADisk: (shown) => zh`磁盘必须是形如 {"currentTerm": 1, "votedFor": null, "log": [1, 1]} 的对象，不能是 ${shown}`,
   notServers,
   noDiskField: (field) => zh`未知的磁盘字段“${field}”，应为 currentTerm、votedFor、log、snapshot、members 或 learners`,

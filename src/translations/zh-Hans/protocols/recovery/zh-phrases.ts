@@ -14,8 +14,8 @@ export const PROBLEMS = {
   'no-delete': () => '这条时间线的归档日志中没有 delete-all。如果它还在当前日志段中，请先执行 switch-wal。',
   'target-not-reached': (target: string) => `还没到达设定的恢复目标（${target}），恢复就结束了。`,
   'not-consistent': () => '请求的停止点早于一致恢复点，也就是备份结束的位置。',
-  gap: () => '归档中缺少一个日志段，而 strictRecovery 已开启。',
-  'backup-after-target': (target: string) => `没有备份在恢复目标（${target}）之前结束，而 strictRecovery 已开启。`,
+  gap: () => '归档中缺少一个日志段，而严格恢复已开启。',
+  'backup-after-target': (target: string) => `没有备份在恢复目标（${target}）之前结束，而严格恢复已开启。`,
 };
 
 export const REJECTIONS = {

@@ -51,8 +51,8 @@ const mostlyOn = (part: LatencyPart, disk: NodeId | null) =>
 const networkHint = (isNetwork: boolean) => (isNetwork ? '，原因很可能是计划中的网络故障' : '');
 
 export const table = translate<typeof reviewStrings>('store-review', {
-  clientTimeouts: (count, timeout, deadline) =>
-    zh`${requests(count)}超时了：clientTimeout 为 ${exactDuration(timeout)}${deadline > 0 ? `，clientDeadline 为 ${exactDuration(deadline)}` : ''}。`,
+  clientTimeouts: (count, timeout, deadline, names) =>
+    zh`${requests(count)}超时了：${names.name('clientTimeout')} 为 ${exactDuration(timeout)}${deadline > 0 ? `，${names.name('clientDeadline')} 为 ${exactDuration(deadline)}` : ''}。`,
   unusedLinks: (at, line) => zh`${at} ms 时的“${line}”不起作用，因为这些节点之间从不发送消息。`,
   warnings,
   tests: checklistTests,

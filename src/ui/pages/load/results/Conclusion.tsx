@@ -6,6 +6,7 @@ import { loadPage } from '#app/tool-pages/load/load-store.ts';
 import { isRunning } from '#app/tool-pages/load/measurements.ts';
 import { warningsOf } from '#app/tool-pages/load/results.ts';
 import { BUCKET_MS } from '#model/load.ts';
+import { settingTitles } from '#model/setting-titles.ts';
 import { NotModelled } from '#ui/pages/balancer-config/NotModelled.tsx';
 import { loadPageStrings } from '#ui/pages/load/strings/en.ts';
 import { useShownRun } from '#ui/pages/load/use-shown-run.ts';
@@ -30,7 +31,7 @@ export function Conclusion({ aside, why }: ConclusionProps) {
   const { problem } = useStore(loadPage);
   const { items, spec, result: report, error } = measurement;
   const headline = useMemo(
-    () => report && headlineOfReport(plugin, spec.scenario, report, language),
+    () => report && headlineOfReport(plugin, spec.scenario, report, language, settingTitles(plugin, language)),
     [plugin, spec, report, language],
   );
   const progress = strings.progress(Math.floor((items.length * BUCKET_MS) / 1000), spec.duration / 1000);

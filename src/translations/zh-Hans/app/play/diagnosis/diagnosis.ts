@@ -11,20 +11,20 @@ export const table = translate<typeof diagnosisStrings>('diagnosis', {
     mayBeLuck: '同样的操作在当前代码上可以通过，但也可能只是因为时序不同。',
     rerun: '运行当前代码',
   },
-  limited: ({ key, value, needs }, asked, isTime, hasRemedy) => {
+  limited: ({ key, value, needs }, asked, isTime, hasRemedy, names) => {
     const format = isTime ? exactDuration : String;
-    const remedy = hasRemedy ? zh`要使用 ${format(asked)}，请设置 ${needs!.join('=')}。` : '';
+    const remedy = hasRemedy ? zh`要使用 ${format(asked)}，请设置 ${names.entry(...needs!)}。` : '';
     return needs === null
-      ? zh`${key} 为 ${format(asked)}，但节点太少，本次运行实际使用 ${format(value)}。`
-      : zh`${key} 为 ${format(asked)}，但受 ${needs[0]} 影响，本次运行实际使用 ${format(value)}。${remedy}`;
+      ? zh`${names.name(key)} 为 ${format(asked)}，但节点太少，本次运行实际使用 ${format(value)}。`
+      : zh`${names.name(key)} 为 ${format(asked)}，但受 ${names.name(needs[0])} 影响，本次运行实际使用 ${format(value)}。${remedy}`;
   },
   capped: (key, asked, used) => zh`${key} 为 ${asked}，但实验室最多只能模拟到 ${used}，本次运行实际使用该值。`,
   unused: (key, other) =>
     other === null
       ? zh`${key} 在当前设置下不起作用。`
-      : `${key} 在 ${other.key}=${other.now} 时不起作用。要使用它，请设置 ${other.key}=${other.needed}。`,
+      : zh`${key} 在 ${other.now} 时不起作用。要使用它，请设置 ${other.needed}。`,
   defaultTimeout: (key, value, raised, canWait) =>
-    zh`有请求超时了：${raised.join('、')} 已调高，但 ${key} 仍是默认值 ${exactDuration(value)}。${canWait ? `请同时调高 ${key}。` : ''}`,
+    zh`有请求超时了：${raised.join('、')} 已调高，但 ${key} 仍是默认值 ${exactDuration(value)}。${canWait ? zh`请同时调高 ${key}。` : ''}`,
   unsettled: {
     title: '本次运行不会稳定下来，因此没有结论。',
     lateHeartbeats: (interval, timeout) =>
@@ -33,19 +33,19 @@ export const table = translate<typeof diagnosisStrings>('diagnosis', {
     loss: '网络一直在丢包。',
     advice: '点击“下一轮”继续观察，或点击“撤销”取消这次修改。',
   },
-  unworkable: (problem) => {
+  unworkable: (problem, names) => {
     const { setting } = problem;
     switch (problem.kind) {
       case 'no-voters':
-        return zh`${setting} 列出了所有节点，因此选举无法进行。请至少保留一个有投票权的节点。`;
+        return zh`${names.name(setting)} 列出了所有节点，因此选举无法进行。请至少保留一个有投票权的节点。`;
       case 'copies':
-        return zh`${setting}=${problem.needed} 大于 copies=${problem.available}，因此无法满足。请调低它，或调高 copies。`;
+        return zh`${names.entry(setting, problem.needed)} 大于 ${names.entry('copies', problem.available)}，因此无法满足。请调低它，或调高 ${names.name('copies')}。`;
       case 'members':
-        return zh`环上只有 ${problem.available} 个成员时，无法满足 ${setting}=${problem.needed}。请调低它，或增加节点。`;
+        return zh`环上只有 ${problem.available} 个成员时，无法满足 ${names.entry(setting, problem.needed)}。请调低它，或增加节点。`;
       case 'replicas':
-        return zh`主节点有 ${problem.available} 个副本，因此无法满足 ${setting}=${problem.needed}。请调低它，或增加节点。`;
+        return zh`主节点有 ${problem.available} 个副本，因此无法满足 ${names.entry(setting, problem.needed)}。请调低它，或增加节点。`;
       case 'timeout':
-        return zh`${setting} 最多等待响应 ${problem.wait} ms，但一次往返至少需要 ${problem.roundTrip} ms。请调高它，或降低延迟。`;
+        return zh`${names.name(setting)} 最多等待响应 ${problem.wait} ms，但一次往返至少需要 ${problem.roundTrip} ms。请调高它，或降低延迟。`;
     }
   },
 });
