@@ -63,6 +63,8 @@ export interface ActionContext<S = unknown, M = unknown, D = unknown> {
   readonly world: World<S, M, D>;
   /** The run's past and planned commands and its starting disks, one per line, so that an offer can use a new value. */
   readonly used: string;
+  /** The key that the user is working with, if the run shows one. */
+  readonly key?: string | undefined;
 }
 
 /** Where a command can go if the user names no server. */
@@ -79,7 +81,7 @@ export interface Route {
   readonly readFirst?: (client: NodeId) => string | null;
 }
 
-export type RouteContext<S = unknown, M = unknown, D = unknown> = Omit<ActionContext<S, M, D>, 'used'>;
+export type RouteContext<S = unknown, M = unknown, D = unknown> = Pick<ActionContext<S, M, D>, 'scenario' | 'world'>;
 
 export interface Actions<S = unknown, M = unknown, D = unknown> {
   /** Called for servers that are down, too. */

@@ -1,6 +1,7 @@
 /** Turns a protocol's offers, such as "write here", into choices, with a client that can deliver the request. */
 import { rosterOf } from '#app/plugins/plugin-view.ts';
 import { clientsOf, type Branch } from '#app/run/branch.ts';
+import { canonical } from '#base/fingerprint.ts';
 import { items } from '#base/sequence.ts';
 import { refusal } from '#kernel/permits.ts';
 import { nextNumber, type ActionKind, type ActionRequest } from '#model/actions.ts';
@@ -33,12 +34,14 @@ export interface ServerAction {
 /** The timer at which the shared client gives up. It runs exactly while an operation is pending. */
 export const DEADLINE = 'deadline';
 
+const KEYED_COMMAND = /^(?:put|get|append|cas|delete) ([^\s;]+)/;
+
 /** The actions of a server or client at event `seq`. */
 export function serverActions(branch: Branch, seq: number, node: NodeId): readonly ServerAction[] {
   const { plugin, scenario } = branch;
   const { world } = branch.moments[seq]!;
   if (plugin.actions === undefined) return [];
-  const context = { scenario, world, used: usedIn(branch, seq) };
+  const context = { scenario, world, used: usedIn(branch, seq), key: usersKey(branch, seq) };
   const offers = plugin.actions[scenario.servers.includes(node) ? 'offers' : 'clientOffers']?.(node, context) ?? [];
   return offers.map(({ kind, about = '', target, preparation, operation, via, request, refused }): ServerAction => {
     const sent = request && routeRequest(branch, seq, request);
@@ -60,6 +63,19 @@ export function usedIn({ plugin, scenario, script, histories }: Branch, seq: num
     ...items(histories[seq]!.operations).map(({ command }) => plugin.commands.print(command)),
     JSON.stringify(scenario.disks),
   ].join('\n');
+}
+
+/** The key of the user's latest request. A plan counts too, unless it is that of a built-in scenario. */
+export function usersKey({ plugin, scenario, script }: Branch, seq: number): string | undefined {
+  const plan = canonical(scenario.plan);
+  const isBuiltIn = plugin.scenarios.some((preset) => canonical(preset.scenario.plan) === plan);
+  const choices = [
+    ...(isBuiltIn ? [] : scenario.plan.map(([, choice]) => choice)),
+    ...script.filter(([after]) => after < seq).map(([, , choice]) => choice),
+  ];
+  return choices
+    .flatMap((choice) => (choice.type === 'request' && KEYED_COMMAND.exec(choice.command)?.[1]) || [])
+    .at(-1);
 }
 
 export interface RoutedRequest {

@@ -3,13 +3,15 @@ import { expect, test } from 'vitest';
 import { beginScenario } from '#app/play/scenarios/open-scenario.ts';
 import { controllerOf } from '#app/play/stepping/controller.ts';
 import { momentOf } from '#app/state.ts';
+import { leaderOf } from '#kernel/plan.ts';
 import { openingScenario } from '#model/scenario-preset.ts';
 import { parse, print } from '#model/text.ts';
 import { plugins } from '#protocols/index.ts';
 import { settled } from '#testing/idle-lab.ts';
-import { fromDialog, openFirstStory, resultOf } from '#testing/own-requests.ts';
+import { fromCard, fromDialog, openFirstStory, resultOf } from '#testing/own-requests.ts';
 import { pressOn } from '#testing/presses.ts';
 import { offeredExamples } from './defaults.ts';
+import { findOtherLeaders } from './other-leaders.ts';
 
 /** These examples continue another one. */
 const PREREQUISITES: { readonly [example: string]: string } = {
@@ -77,4 +79,34 @@ test.each([
     await lab.chooseAll(fromDialog(lab));
   }
   expect(await readOn()).toBe('ended');
+});
+
+test.each(['raft', 'zab', 'multi-paxos', 'ring', 'primary-backup', 'multi-primary', 'recovery'])(
+  'the cards and the dialog of %s offer the key that the user last wrote',
+  async (name) => {
+    const lab = await openFirstStory(name);
+    await lab.chooseAll(fromDialog(lab, { command: 'put balance 100' }));
+    const offered = [fromCard(lab, 'n1', 'write'), fromCard(lab, 'n1', 'read'), fromDialog(lab)];
+    expect(offered.map((choices) => choices.at(-1))).toMatchObject([
+      { command: 'put balance 101' },
+      { command: 'get balance' },
+      { command: 'put balance 101' },
+    ]);
+  },
+);
+
+test('the dialog names a cut-off leader that does not get the request', async () => {
+  const lab = await openFirstStory('raft');
+  const { protocol } = lab.store.getState().plugin;
+  const leader = () => leaderOf(protocol, momentOf(lab.store.getState()).world)!;
+  const request = { command: 'put x 2', client: 'c1', to: null, anyClient: true };
+  expect(findOtherLeaders(lab, request)).toBeNull();
+  const old = leader();
+  const others = Object.keys(momentOf(lab.store.getState()).world.nodes).filter((id) => id !== old);
+  await lab.choose({ type: 'partition', groups: [[old], others] });
+  expect(findOtherLeaders(lab, request)).toEqual({ destination: null, others: [old] });
+  for (let presses = 0; presses < 20 && leader() === old; presses++) await pressOn(lab);
+  for (let presses = 0; presses < 3; presses++) await pressOn(lab);
+  expect(findOtherLeaders(lab, request)).toEqual({ destination: leader(), others: [old] });
+  expect(findOtherLeaders(lab, { ...request, to: old })).toBeNull();
 });

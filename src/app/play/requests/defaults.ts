@@ -1,6 +1,6 @@
 /** What the request dialog offers before the user has typed anything. */
 import type { Lab } from '#app/lab.ts';
-import { usedIn } from '#app/play/faults/server-actions.ts';
+import { usedIn, usersKey } from '#app/play/faults/server-actions.ts';
 import { controllerOf } from '#app/play/stepping/controller.ts';
 import { clientsOf } from '#app/run/branch.ts';
 import { momentOf, type LabState } from '#app/state.ts';
@@ -27,7 +27,9 @@ function newWrite(state: LabState): string | null {
   if (actions === undefined || commands.usual !== undefined) return null;
   const used = usedIn(branch, cursor);
   const usual = actions.usualCommand?.({ scenario: branch.scenario, world: momentOf(state).world, used });
-  return usual ?? withNumber(commands.examples[0]!, nextNumber(used));
+  const [example, key] = [commands.examples[0]!, usersKey(branch, cursor)];
+  const isPut = key !== undefined && /^put \S+ \d+$/.test(example);
+  return usual ?? withNumber(isPut ? `put ${key} 1` : example, nextNumber(used));
 }
 
 /** The first example with a new number, or each example in turn. */

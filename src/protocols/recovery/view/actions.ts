@@ -9,14 +9,14 @@ import { memoryOf } from '#protocols/shared/kit/verify/records.ts';
 import { archiveIn, type Cluster } from './measurements.ts';
 
 export const recoveryActions: Actions<State, Message, Durable> = {
-  offers(to, { world, used }) {
+  offers(to, { world, used, key = 'a' }) {
     const state = memoryOf(world.nodes[to]);
     if (state === null || state.role === 'archive') return [];
     if (state.role !== 'primary') return archiveOf(state.env) === null ? [] : standbyOffers(state, world);
     const value = nextNumber(used);
     const requests: readonly ActionOffer[] = [
-      { kind: 'write', about: `a = ${value}`, request: { to, command: `put a ${value}` } },
-      { kind: 'read', about: 'a', request: { to, command: 'get a' } },
+      { kind: 'write', about: `${key} = ${value}`, request: { to, command: `put ${key} ${value}` } },
+      { kind: 'read', about: key, request: { to, command: `get ${key}` } },
     ];
     if (archiveOf(state.env) === null) return requests;
     return [...requests, { kind: 'takeBackup', operation: 'basebackup' }, ...restoreOffers(state.db, world)];

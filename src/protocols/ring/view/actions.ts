@@ -20,7 +20,13 @@ export const ringActions: Actions = {
     if (status === 'gone') return [{ kind: 'join', request: { to, command: `join ${to}` } }];
     const offers = keyValueOffers(to, context).map((offer) =>
       offer.kind === 'write'
-        ? { ...offer, request: { ...offer.request!, readFirst: (client: NodeId) => missingRead(client, context, 'x') } }
+        ? {
+            ...offer,
+            request: {
+              ...offer.request!,
+              readFirst: (client: NodeId) => missingRead(client, context, context.key ?? 'x'),
+            },
+          }
         : offer,
     );
     return status === 'normal' ? [...offers, { kind: 'remove', request: { to, command: `leave ${to}` } }] : offers;

@@ -2,7 +2,8 @@
 import { useState } from 'react';
 import { guessCommand, isCommand, typedCommand } from '#app/play/faults/typed-command.ts';
 import { defaultRequest, offeredExamples } from '#app/play/requests/defaults.ts';
-import { isSentAsTyped, routeTyped, sendTyped } from '#app/play/requests/send.ts';
+import { findOtherLeaders } from '#app/play/requests/other-leaders.ts';
+import { isSentAsTyped, routeTyped, sendTyped, type TypedRequest } from '#app/play/requests/send.ts';
 import { clientsOf, isAttached } from '#app/run/branch.ts';
 import type { Dialog } from '#app/state.ts';
 import { toHalfWidth } from '#base/half-width.ts';
@@ -33,6 +34,7 @@ export function RequestDialog(dialog: Extract<Dialog, { readonly type: 'request'
   const { client, kind } = routeTyped(lab, { ...fields, command }).sender;
   const reading = command === typed.trim() ? undefined : strings.sentAs(command);
   const wrong = commandError(command, commands, language);
+  const isValid = command !== '' && wrong === null;
   const isRouted =
     branch.plugin.actions?.route !== undefined && !isSentAsTyped(lab, { ...fields, command: typed, to: null });
   const send = (): void => {
@@ -40,13 +42,7 @@ export function RequestDialog(dialog: Extract<Dialog, { readonly type: 'request'
     lab.openDialog(null);
   };
   return (
-    <DialogFrame
-      title={strings.title}
-      text={strings.text}
-      submit={send}
-      submitLabel={strings.send}
-      invalid={command === '' || wrong !== null}
-    >
+    <DialogFrame title={strings.title} text={strings.text} submit={send} submitLabel={strings.send} invalid={!isValid}>
       <Field label={strings.command} hint={wrong ?? reading} wrong={wrong !== null}>
         <input
           className={controls.field}
@@ -83,7 +79,30 @@ export function RequestDialog(dialog: Extract<Dialog, { readonly type: 'request'
           </select>
         </Field>
       </div>
+      {isValid && <OtherLeaders request={{ ...fields, command }} onChoose={(to) => setFields({ ...fields, to })} />}
     </DialogFrame>
+  );
+}
+
+function OtherLeaders({
+  request,
+  onChoose,
+}: {
+  readonly request: TypedRequest;
+  readonly onChoose: (server: NodeId) => void;
+}) {
+  const strings = useStrings(dialogStrings).request;
+  const found = findOtherLeaders(useLab(), request);
+  if (found === null) return null;
+  return (
+    <div className={styles.chips} role="status">
+      <span>{strings.otherLeaders(found.destination, found.others)}</span>
+      {found.others.map((server) => (
+        <button key={server} type="button" className={controls.button} onClick={() => onChoose(server)}>
+          {strings.chooseInstead(server)}
+        </button>
+      ))}
+    </div>
   );
 }
 

@@ -5,7 +5,10 @@ import type { NodeId } from '#model/protocol.ts';
 import { contactsOf } from '#model/reach.ts';
 import type { ClientState } from '#protocols/shared/client/node/client.ts';
 
-export function keyValueOffers(to: NodeId, { scenario, world, used }: ActionContext): readonly ActionOffer[] {
+export function keyValueOffers(
+  to: NodeId,
+  { scenario, world, used, key = 'x' }: ActionContext,
+): readonly ActionOffer[] {
   if (world.nodes[to]!.status === 'down') return [];
   const next = nextNumber(used);
   const hasTraffic = clientsIn(world, scenario).some((id) => isSendingTraffic(world, id));
@@ -16,8 +19,8 @@ export function keyValueOffers(to: NodeId, { scenario, world, used }: ActionCont
   const hasSession = (id: NodeId): boolean => (world.nodes[id]!.state as ClientState | null)?.session != null;
   const preferred = isInMinority ? clientsIn(world, scenario).filter(hasSession) : [];
   return [
-    { kind: 'write', about: `x = ${value}`, request: { to, command: `put x ${value}`, preferred } },
-    { kind: 'read', about: 'x', request: { to, command: 'get x' } },
+    { kind: 'write', about: `${key} = ${value}`, request: { to, command: `put ${key} ${value}`, preferred } },
+    { kind: 'read', about: key, request: { to, command: `get ${key}` } },
   ];
 }
 

@@ -1,4 +1,4 @@
-import { formatNumber } from '#base/english.ts';
+import { formatNumber, joinList, plural } from '#base/english.ts';
 import { defineStrings } from '#model/language.ts';
 
 const formats: { readonly [name: string]: string } = {
@@ -24,6 +24,10 @@ const en = {
     server: 'Send first to',
     workingServer: 'a working server',
     anyServer: 'the client’s choice',
+    /** `destination` is null if the request waits for a leader. */
+    otherLeaders: (destination: string | null, others: readonly string[]) =>
+      `This request ${destination === null ? 'waits for a new leader' : `goes to ${destination}`}, but ${joinList(others)} still ${plural(others.length, 'thinks it is', 'think they are')} the leader.`,
+    chooseInstead: (server: string) => `Choose ${server} instead`,
     /** Describes one side of a partition. */
     side: (servers: number, of: number) =>
       2 * servers > of ? `Majority: ${servers} of ${of}` : `Minority: ${servers} of ${of}`,

@@ -14,6 +14,9 @@ export const table = translate<typeof dialogStrings>('dialog', {
     bareValue: (write, word) => zh`“${word}”不是命令。要把它用作值，请写成 ${write}`,
     workingServer: '可用的节点',
     anyServer: '由客户端选择',
+    otherLeaders: (destination, others) =>
+      zh`该请求${destination === null ? '会等待新的 Leader' : `会发给 ${destination}`}，但 ${others.join('、')} 仍认为自己是 Leader。`,
+    chooseInstead: (server) => zh`改选 ${server}`,
     side: (servers, of) => `${2 * servers > of ? '多数派' : '少数派'}：${servers}/${of}`,
     halfWidth: (command) => zh`命令中有全角字符，请写成 ${command}`,
     send: '发送',
