@@ -122,7 +122,7 @@ function Pasted() {
         {strings.pasted}
         <textarea
           className={controls.field}
-          rows={5}
+          rows={4}
           spellCheck={false}
           autoCapitalize="off"
           placeholder={strings.pastedHint}

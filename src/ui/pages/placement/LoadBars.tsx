@@ -107,7 +107,9 @@ function SeparateBars({ stats: { members, places, followed }, balance: { loads, 
           {followed?.replicas.includes(places[i]!) && <b>{followed.replicas.indexOf(places[i]!) + 1}</b>}
           {characters >= 2.5 && (
             <span className={styles.name}>
-              {id.length <= Math.ceil(characters) ? id : `…${id.slice(1 - Math.floor(characters))}`}
+              {id.length <= Math.max(3, characters - 0.5)
+                ? id
+                : `…${id.slice(-Math.max(1, Math.floor(characters) - 2))}`}
             </span>
           )}
         </div>

@@ -1,19 +1,18 @@
-/** The keyboard-accessible list of servers, and the form that sets the initial servers. */
+/** The keyboard-accessible list of servers, and the forms that change it. */
 import { Plus } from 'lucide-react';
-import { useEffect, useId, useMemo, useRef, useState, type KeyboardEvent } from 'react';
+import { useEffect, useMemo, useRef, useState, type KeyboardEvent } from 'react';
 import { useStore } from 'zustand';
-import { addServer, restartWith, placement, select } from '#app/tool-pages/placement/placement-store.ts';
+import { addServer, placement, select } from '#app/tool-pages/placement/placement-store.ts';
 import { givenRingOf } from '#placement/lab/keys.ts';
-import { newMembers, membersAfter, PLAN_LIMITS, rosterOf } from '#placement/lab/plan.ts';
+import { membersAfter, PLAN_LIMITS, rosterOf } from '#placement/lab/plan.ts';
 import type { Member } from '#placement/placement.ts';
-import { NumberInput } from '#ui/shared/dialog/NumberInput.tsx';
 import controls from '#ui/shared/theme/controls.module.css';
-import page from '#ui/shared/page/page.module.css';
 import { RowList, type RowListHandle } from '#ui/shared/page/RowList.tsx';
 import { useStrings } from '#ui/shared/use-lab.ts';
 import { memberColour } from '#ui/shared/theme/placement-colours.ts';
 import { usePhone } from '#ui/shared/tool/Panel.tsx';
 import { SelectedServer } from './SelectedServer.tsx';
+import { StartOverForm } from './StartOverForm.tsx';
 import styles from './placement.module.css';
 import { placementViewStrings } from './strings/en.ts';
 
@@ -162,49 +161,6 @@ function NamedServerForm() {
           {strings.taken}
         </p>
       )}
-    </>
-  );
-}
-
-/** Starts over with N servers, assigned to racks in turn. */
-function StartOverForm() {
-  const { members: strings } = useStrings(placementViewStrings);
-  const { plan, at } = useStore(placement);
-  const [count, setCount] = useState(membersAfter(plan, at).length);
-  const [racks, setRacks] = useState(0);
-  const hint = useId();
-  const fits =
-    Number.isInteger(count) &&
-    count >= 1 &&
-    count <= PLAN_LIMITS.members &&
-    Number.isInteger(racks) &&
-    racks >= 0 &&
-    racks <= 20;
-  return (
-    <>
-      <h3>{strings.set}</h3>
-      <form
-        className={styles.line}
-        onSubmit={(event) => {
-          event.preventDefault();
-          if (fits) restartWith(newMembers([], count, racks));
-        }}
-      >
-        <label className={page.field}>
-          {strings.many}
-          <NumberInput value={count} onChange={setCount} min={1} max={PLAN_LIMITS.members} />
-        </label>
-        <label className={page.field}>
-          {strings.racks}
-          <NumberInput value={racks} onChange={setRacks} min={0} max={20} />
-        </label>
-        <button type="submit" className={controls.button} aria-describedby={hint} disabled={!fits}>
-          {strings.set}
-        </button>
-      </form>
-      <p id={hint} className={styles.soft}>
-        {strings.manyHint}
-      </p>
     </>
   );
 }

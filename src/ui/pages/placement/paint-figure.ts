@@ -101,12 +101,17 @@ function nameArcs(sheet: Sheet): void {
       .filter((one) => one.side === side)
       .toSorted((a, b) => a.y - b.y)) {
       // A name that would overlap the previous one goes a line lower.
-      const isClear = Math.abs(x - previous.x) > ctx.measureText(short(id)).width + 8;
+      const { width } = ctx.measureText(short(id));
+      const isClear = Math.abs(x - previous.x) > width + 8;
       previous = { x, y: isClear ? y : Math.max(y, previous.y + 13) };
       if (previous.y > geometry.height - 4) break;
+      // A name that would leave the canvas covers part of the ring instead.
+      const inside = side < 0 ? Math.max(x, width) : Math.min(x, geometry.width - width);
+      if (inside !== x) ctx.clearRect(inside - (side < 0 ? width : 0) - 2, previous.y - 7, width + 4, 14);
       ctx.globalAlpha = up ? opacityOf(sheet, place) : 1;
       ctx.fillStyle = up ? sheet.colour(place) : palette('var(--bad)');
-      ctx.fillText(short(id), x, previous.y);
+      ctx.fillText(short(id), inside, previous.y);
+      if (inside !== x) continue;
       // A later server may have taken most of the arc, so a dot marks it.
       const dot = onCircle(geometry, turn, geometry.radius + 3);
       ctx.beginPath();

@@ -170,7 +170,11 @@ const en = {
     taken: 'A server already has this name.',
     addNamed: 'Add a server with this name',
     many: 'Servers',
-    manyHint: 'Starts over with this number of servers, named n1, n2, …',
+    manyHint: 'Separate the names with commas or spaces. Without names, the servers are called n1, n2, …',
+    names: 'Names',
+    twice: (name: string) => `The name ${name} appears twice.`,
+    tooLong: (name: string, limit: number) => `“${name.slice(0, 20)}…” has more than ${limit} characters.`,
+    tooMany: (limit: number) => `There can be at most ${formatNumber(limit)} servers.`,
     nameHint: 'Name of the new server',
     racks: 'Racks',
     set: 'Start over',
@@ -217,11 +221,14 @@ const en = {
     bar: (server: string, load: number) => `${server}: ${formatNumber(load)}`,
     kinds: {
       keys: 'Where each key is stored',
+      owners: 'Owner of each key, moved keys first',
       newest: 'Newest keys on each server',
       copies: 'Copies stored on each server',
       requests: 'Requests to each server',
       histogram: 'Servers by their share of requests',
     },
+    moreKeys: (count: number, moved: number) =>
+      `Not shown: ${groupedQuantity(count, 'more key')}, of which ${formatNumber(moved)} moved. “Follow a key” finds any of them.`,
     legend: { owner: 'As owner', replica: 'As another replica', theory: 'Theory', fair: 'Fair share' },
   },
   numbers: {

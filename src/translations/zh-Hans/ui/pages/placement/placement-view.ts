@@ -207,7 +207,11 @@ export const table = translate<typeof placementViewStrings>('placementView', {
     taken: '已有节点使用这个名称。',
     addNamed: '用这个名称添加节点',
     many: '节点',
-    manyHint: '按这个节点数重新开始，节点依次命名为 n1、n2……',
+    manyHint: '名称之间用逗号或空格分隔。不填名称时，节点依次命名为 n1、n2……',
+    names: '名称',
+    twice: (name) => zh`名称 ${name} 出现了两次。`,
+    tooLong: (name, limit) => `“${name.slice(0, 20)}…”超过了 ${limit} 个字符。`,
+    tooMany: (limit) => `节点最多只能有 ${formatNumber(limit)} 个。`,
     nameHint: '新节点的名称',
     racks: '机架数',
     set: '重新开始',
@@ -238,11 +242,14 @@ export const table = translate<typeof placementViewStrings>('placementView', {
     bar: (server, load) => `${server}：${formatNumber(load)}`,
     kinds: {
       keys: '每个键存放在哪里',
+      owners: '每个键的归属（迁移的键在前）',
       newest: '各节点分到的最新键',
       copies: '各节点存储的副本',
       requests: '各节点收到的请求',
       histogram: '按请求份额统计节点数',
     },
+    moreKeys: (count, moved) =>
+      `另有 ${formatNumber(count)} 个键未列出，其中 ${formatNumber(moved)} 个发生了迁移。用“追踪一个键”可以查找任意一个键。`,
     legend: { owner: '第一副本', replica: '其他副本', theory: '理论值', fair: '应得份额' },
   },
   numbers: {
