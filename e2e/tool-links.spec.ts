@@ -87,3 +87,22 @@ test('the pipeline says that its link lacks the user’s text', async ({ lab, pa
   await copyLink(page);
   await expect(notice(page)).toContainText('does not contain your own files or text');
 });
+
+test('Back returns to the rules with their filter', async ({ lab, page }) => {
+  await lab.open('#/tools/safeguards/raft');
+  const filter = page.getByRole('main').getByRole('searchbox');
+  await filter.fill('vote');
+  await page
+    .getByRole('main')
+    .getByRole('button', { name: /^Find violations/ })
+    .first()
+    .click();
+  await expect(page).toHaveURL(/#\/tools\/violations/);
+  await page.goBack();
+  await expect(filter).toHaveValue('vote');
+});
+
+test('the address of a search of own code says that the code is missing', async ({ lab, page }) => {
+  await lab.open('#/tools/violations?own');
+  await expect(page.getByText('This address is for a search of your own protocol')).toBeVisible();
+});

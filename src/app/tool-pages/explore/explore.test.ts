@@ -61,3 +61,17 @@ test('two-phase commit can be searched with two coordinators, and each client ma
     bounds: { timeouts: 1, crashes: 1, requests: 2 },
   });
 });
+
+test('random tests use the faults and the plan of the form, and do not start if the plan has a mistake', async () => {
+  const plugin = await plugins[0]!.load();
+  const { shape } = exploration.store.getState().draft;
+  exploration.turnTo(plugin.protocol.name);
+  exploration.change({ kind: 'fuzz', shape: { ...shape, faults: ['crash'], plan: '300ms crash n1' } });
+  await exploration.start(plugin);
+  const plan = [[300, { type: 'crash', node: 'n1' }]];
+  expect(exploration.store.getState().job?.request).toMatchObject({ shape: { faults: ['crash'], plan } });
+  exploration.change({ shape: { ...shape, plan: '300ms crash n1\n400ms explode' } });
+  await exploration.start(plugin);
+  expect(exploration.store.getState().job).toBeNull();
+  exploration.change({ kind: 'explore', shape });
+});

@@ -153,11 +153,13 @@ class Exploration {
     });
   }
 
-  /** Starts a job, replacing the previous one. `shape` is the result of `shapeOf`. */
-  async start(plugin: ProtocolPlugin, shape: Shape | null = null): Promise<void> {
-    this.stop();
+  /** Starts the job that the form describes, replacing the previous one. A form with a mistake starts none. */
+  async start(plugin: ProtocolPlugin): Promise<void> {
     const { draft } = this.store.getState();
-    const request = requestOf(plugin, draft, shape);
+    const read = draft.kind === 'fuzz' ? await shapeOf(plugin, draft.shape) : null;
+    this.stop();
+    if (read?.loadErrors.length) return this.store.setState({ job: null });
+    const request = requestOf(plugin, draft, read?.shape ?? null);
     if (request === null) return;
     this.store.setState({ job: begun(request), searched: draft });
     const { startSearch } = await import('./work.ts');
@@ -166,12 +168,6 @@ class Exploration {
     if (job?.request !== request || !isActive(job)) return;
     this.work = startSearch(request, (change) => this.updateFor(request, change));
     if (job.status === 'paused') this.work.pause();
-  }
-
-  /** Starts the job that the form describes, including its options for random tests. */
-  async submit(plugin: ProtocolPlugin): Promise<void> {
-    const { kind, shape } = this.store.getState().draft;
-    await this.start(plugin, kind === 'fuzz' ? (await shapeOf(plugin, shape)).shape : null);
   }
 
   pause(): void {

@@ -1,7 +1,6 @@
 /** The Find violations page. This part holds the form, so that a running search does not render that again. */
 import { useEffect, useEffectEvent, useRef, useState } from 'react';
 import { useStore } from 'zustand';
-import { explain } from '#app/share/strings/strings.ts';
 import { exploration, isOutdated } from '#app/tool-pages/explore/explore.ts';
 import { isOwnName } from '#model/own-name.ts';
 import { usePluginsWithOwn } from '#ui/shared/loading/plugins.ts';
@@ -13,7 +12,7 @@ import { Results } from './Results.tsx';
 import { SearchButtons } from './SearchButtons.tsx';
 import { exploreStrings } from './strings/en.ts';
 import { useFormError } from './use-form-error.ts';
-import { useSearchAddress } from './use-search-address.ts';
+import { describeUnopened, useSearchAddress } from './use-search-address.ts';
 
 export function Explore({ title, query }: PageProps) {
   const lab = useLab();
@@ -41,7 +40,7 @@ export function Explore({ title, query }: PageProps) {
     if (error !== null && !showsForm) setOpen('all');
     if (plugin === null || error !== null || form.current?.reportValidity() === false) return;
     if (isPhone) setOpen(null);
-    void exploration.submit(plugin);
+    void exploration.start(plugin);
   };
   // Back leads to a link's address again, and its search has then been done.
   const startLinked = useEffectEvent(() => {
@@ -75,7 +74,7 @@ export function Explore({ title, query }: PageProps) {
   return (
     <Results
       title={title}
-      problem={linked !== null && 'kind' in linked ? strings.badLink(explain(linked, language)) : null}
+      problem={describeUnopened(linked, language)}
       known={known}
       settings={{ label: strings.settings, title: strings.form, main: fields, all: fields }}
       primary={!hasButtonsInForm && buttons}

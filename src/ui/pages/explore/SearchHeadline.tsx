@@ -152,7 +152,7 @@ function SearchedRules({ plugin, about }: Props) {
   const rules = draft.off.map((id): RuleOff => ({ id, title: titles[id]?.title ?? id, kind: 'switched-off' }));
   const switchOn = (rule: RuleId): void => {
     exploration.change({ ...draft, off: draft.off.filter((id) => id !== rule) });
-    void exploration.submit(plugin);
+    void exploration.start(plugin);
   };
   if (rules.length === 0) return null;
   const tip = describeRulesOff(rules, language);

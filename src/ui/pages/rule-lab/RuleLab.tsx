@@ -16,6 +16,9 @@ import { ruleLabStrings } from './strings/en.ts';
 
 const ALL = 'all';
 
+const addressOf = (subject: string, filter: string): string =>
+  `#/tools/safeguards/${subject}${filter === '' ? '' : `?${new URLSearchParams({ find: filter })}`}`;
+
 /** The path names the subject and defaults to the current run's. `?find=` fills in the filter. */
 export function RuleLab({ title, path, query }: PageProps) {
   const strings = useStrings(ruleLabStrings);
@@ -25,10 +28,11 @@ export function RuleLab({ title, path, query }: PageProps) {
   const isChoice = (name: string): boolean => name === ALL || subjects.some((subject) => subject.name === name);
   const [chosen, setChosen] = useState([path, current].find(isChoice) ?? ALL);
   const [typed, setTyped] = useState(new URLSearchParams(query).get('find') ?? '');
-  usePageLink(() => `#/tools/safeguards/${chosen}${typed === '' ? '' : `?${new URLSearchParams({ find: typed })}`}`);
-  const choose = (name: string): void => {
-    setChosen(name);
-    history.replaceState(null, '', `#/tools/safeguards/${name}`);
+  usePageLink(() => addressOf(chosen, typed));
+  const show = (subject: string, filter: string): void => {
+    setChosen(subject);
+    setTyped(filter);
+    history.replaceState(history.state, '', addressOf(subject, filter));
   };
   return (
     <ViewFrame title={title} text={strings.text}>
@@ -37,7 +41,7 @@ export function RuleLab({ title, path, query }: PageProps) {
           className={controls.field}
           aria-label={strings.subject}
           value={chosen}
-          onChange={({ target }) => choose(target.value)}
+          onChange={({ target }) => show(target.value, typed)}
         >
           <option value={ALL}>{strings.all}</option>
           {groupByFamily(subjects).map(({ family, members }) => (
@@ -56,7 +60,7 @@ export function RuleLab({ title, path, query }: PageProps) {
           aria-label={strings.search}
           placeholder={strings.search}
           value={typed}
-          onChange={(event) => setTyped(event.target.value)}
+          onChange={(event) => show(chosen, event.target.value)}
         />
       </div>
       <List key={chosen} only={chosen === ALL ? undefined : chosen} sought={useDeferredValue(typed)} />

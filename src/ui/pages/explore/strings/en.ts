@@ -120,6 +120,8 @@ const en = {
   start: 'Search',
   again: 'Search again',
   badLink: (problem: string) => `This link could not be opened: ${problem}.`,
+  ownCodeGone:
+    'This address is for a search of your own protocol, which is not running in this tab. Run your code in the editor, and then come back.',
   pause: 'Pause',
   resume: 'Resume',
   stop: 'Stop',

@@ -102,6 +102,7 @@ export const table = translate<typeof exploreStrings>('explore', {
   notSearchable: '这个协议还不支持模型检查，请改用随机测试。',
   start: '搜索',
   again: '重新搜索',
+  ownCodeGone: '这个地址用于搜索你自己的协议，但该协议没有在此标签页中运行。请先在编辑器中运行代码，再回到这里。',
   badLink: (problem) => zh`无法打开这个链接：${problem}。`,
   pause: '暂停',
   resume: '继续',
