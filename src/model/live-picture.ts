@@ -13,6 +13,8 @@ export interface LivePicture {
   readonly views: Localized<LiveView>;
   /** Roughly the most requests per second that the design can serve. The page's sweep goes up to it. */
   capacity(scenario: Scenario): number;
+  /** Whether an operator's command changes the design, as adding a shard does. */
+  changesDesign(command: string): boolean;
 }
 
 export interface LiveView {

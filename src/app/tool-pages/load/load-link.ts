@@ -102,6 +102,7 @@ const Variants = v.pipe(
         plan: v.exactOptional(v.string()),
         seed: v.exactOptional(v.string()),
       }),
+      designLines: v.exactOptional(v.array(v.string())),
     }),
   ),
   v.maxLength(MAX_RUNS - 1),

@@ -13,7 +13,7 @@ import { formSettings } from '#model/presets.ts';
 import type { Millis, Plain } from '#model/protocol.ts';
 import { sentence, sentenceIn, type Sentence } from '#model/sentence.ts';
 import { settingTitles } from '#model/setting-titles.ts';
-import { print } from '#model/text.ts';
+import { print, readPlanned } from '#model/text.ts';
 import type { Planned, Scenario } from '#model/trace.ts';
 import { withOtherNodes } from './fault-plan.ts';
 import { loadTestStrings } from './strings/en.ts';
@@ -34,6 +34,8 @@ export interface Variant {
   /** The id of one of the experiment's variants, `design-ID` for a ready-made design, or the letter of a pinned run. */
   readonly name: string;
   readonly changes: Partial<Setup>;
+  /** For a pinned design, the plan's lines that changed the design when it was pinned. It follows only the others. */
+  readonly designLines?: readonly string[];
 }
 
 export interface LoadTest {
@@ -161,8 +163,34 @@ export function designSettings({ loadForm }: ProtocolPlugin, settings: Setup['se
 export function withPinnedRun(test: LoadTest): LoadTest {
   const name = 'ABCDEFGH'.split('').find((letter) => test.variants.every((variant) => variant.name !== letter))!;
   const settings = designSettings(test.plugin, test.setup.settings);
-  const changes = settings === null ? test.setup : { settings, off: test.setup.off };
-  return { ...test, variants: [...test.variants, { name, changes }] };
+  const { off, plan } = test.setup;
+  const designLines = plan.split('\n').filter((line) => changesDesign(test.plugin, line));
+  const pinned = settings === null ? { name, changes: test.setup } : { name, changes: { settings, off }, designLines };
+  return { ...test, variants: [...test.variants, pinned] };
+}
+
+function changesDesign({ livePicture }: ProtocolPlugin, line: string): boolean {
+  const choice = readPlanned(line)?.[1];
+  return choice?.type === 'request' && livePicture?.changesDesign(choice.command) === true;
+}
+
+/** What a variant measures. A pinned design leaves out the faults of nodes that it does not have. */
+export function setupOfVariant(test: LoadTest, { changes, designLines }: Variant): Setup {
+  const { plugin, base } = test;
+  const lines = test.setup.plan.split('\n');
+  if (designLines === undefined) return changedSetup(test, changes);
+  const followed = lines.filter((line) => designLines.includes(line) || !changesDesign(plugin, line));
+  const plan = [...followed, ...designLines.filter((line) => !lines.includes(line))].join('\n');
+  const setup = changedSetup(test, { ...changes, plan });
+  const fits = (line: string): boolean =>
+    assemble(plugin, { ...base, settings: setup.settings, plan: [...designLines, line] }).loadErrors.length === 0;
+  return {
+    ...setup,
+    plan: setup.plan
+      .split('\n')
+      .filter((line) => designLines.includes(line) || fits(line))
+      .join('\n'),
+  };
 }
 
 export function keyOf(spec: RunSpec): string {
@@ -187,7 +215,11 @@ export function specsOf(test: LoadTest): readonly RunSpec[] | TestProblem {
   if (!((warmUp ?? 0) < duration)) return problemOf('warmUp', (strings) => strings.notAWarmUp(test.warmUp));
   const specs: RunSpec[] = [];
   for (const variant of [null, ...test.variants]) {
-    const scenario = scenarioOf(test, changedSetup(test, variant?.changes ?? {}), duration);
+    const scenario = scenarioOf(
+      test,
+      variant === null ? changedSetup(test, {}) : setupOfVariant(test, variant),
+      duration,
+    );
     if (!('field' in scenario))
       specs.push({
         scenario,

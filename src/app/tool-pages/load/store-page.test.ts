@@ -13,6 +13,7 @@ import { describeChoice, withFault } from './fault-plan.ts';
 import { decodeLoadTest, encodeLoadTest } from './load-link.ts';
 import { changeSetup, fullQuery, loadPage, openQuery, openTest, runTest } from './load-store.ts';
 import {
+  formatPlanLine,
   specsOf,
   testOfRun,
   withChanges,
@@ -236,6 +237,18 @@ test('a pinned design keeps its settings, and follows the users and the faults',
   const [main, pinned] = loadPage.getState().measured!.runs.map(({ spec }) => spec.scenario);
   expect(pinned).toEqual({ ...main, config: { ...main!.config, replication: 'raft' } });
   await finished();
+});
+
+test('a pinned design keeps its shards, and leaves out the faults of shards that it lacks', () => {
+  const early = '1s request monitor add-shards 1';
+  const pinned = withPinnedRun(testOfRun(store, smallStoreTest({ settings: { shards: 1 }, plan: [early] })));
+  const plansWith = (...lines: string[]) =>
+    (specsOf({ ...pinned, setup: { ...pinned.setup, plan: lines.join('\n') } }) as readonly RunSpec[]).map(
+      ({ scenario }) => scenario.plan.map(formatPlanLine),
+    );
+  const later = [early, '2s request monitor add-shards 1', '3s crash s3a', '4s crash s2a'];
+  expect(plansWith(...later)).toEqual([later, [early, '4s crash s2a']]);
+  expect(plansWith('4s crash s1a')).toEqual([['4s crash s1a'], [early, '4s crash s1a']]);
 });
 
 test('each page returns to its own test', async () => {

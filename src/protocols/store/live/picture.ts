@@ -9,6 +9,7 @@ import { workConfig } from '#protocols/shared/load/node/settings.ts';
 import { storeConfig } from '#protocols/store/node/settings.ts';
 import { MONITOR, shardOfNode, topologyOf } from '#protocols/store/node/topology.ts';
 import { zoneOf } from '#protocols/store/node/zones.ts';
+import { monitorCommandIn } from '#protocols/store/text/commands.ts';
 import { describeSlowness } from '#protocols/store/view/nodes.ts';
 import { nodeActions, systemActions, zoneAction } from './actions.ts';
 import { frameOf, type StoreFrame } from './frame.ts';
@@ -124,6 +125,7 @@ function capacityOf(scenario: Scenario): number {
 export const storePicture: LivePicture = {
   frame: frameOf,
   capacity: capacityOf,
+  changesDesign: (command) => monitorCommandIn(command)?.op === 'add-shards',
   views: inEachLanguage((language) => ({
     draw: (scenario, recent) => draw(scenario, recent, language),
     changes: (before: StoreFrame, after: StoreFrame) => changesBetween(before, after, language),

@@ -13,8 +13,8 @@ import {
   isPinned,
   isUnchangedExperiment,
   MAX_RUNS,
+  setupOfVariant,
   titleOf,
-  withChanges,
   withPinnedRun,
   type LoadTest,
 } from '#app/tool-pages/load/load-test.ts';
@@ -48,10 +48,11 @@ export function runTitle(test: LoadTest, variant: string | null, language: Langu
 }
 
 /** Lists how a variant differs from the main run. */
-function describeVariant({ plugin, setup, variants }: LoadTest, name: string, language: Language): string {
+function describeVariant(test: LoadTest, name: string, language: Language): string {
+  const { plugin, setup, variants } = test;
   const [strings, own] = [loadPageStrings[language].variants, plugin.strings[language]];
-  const { changes } = variants.find((variant) => variant.name === name)!;
-  const { settings = {}, plan, seed, off } = changesBetween(setup, withChanges(setup, changes));
+  const variant = variants.find((one) => one.name === name)!;
+  const { settings = {}, plan, seed, off } = changesBetween(setup, setupOfVariant(test, variant));
   const parts = plugin.protocol.settings.flatMap((setting) => {
     const value = settings[setting.key];
     if (value === undefined) return [];

@@ -88,7 +88,7 @@ const en = {
     verdict: 'Properties',
     wrong: 'Wrong',
     same: 'Same settings',
-    otherPlan: 'other faults',
+    otherPlan: 'another plan',
     otherSeed: (seed: string) => `seed ${seed}`,
     otherRules: 'other rules',
     on: 'on',

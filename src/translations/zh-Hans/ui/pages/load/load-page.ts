@@ -88,7 +88,7 @@ export const table = translate<typeof loadPageStrings>('loadPage', {
     verdict: '性质',
     wrong: '错误结果',
     same: '设置相同',
-    otherPlan: '故障不同',
+    otherPlan: '计划不同',
     otherSeed: (seed) => zh`随机种子 ${seed}`,
     otherRules: '规则不同',
     on: '开启',
