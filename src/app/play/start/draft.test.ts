@@ -152,3 +152,12 @@ test('logs that need a later term get it, and it follows later edits', async () 
   expect(context.assumed[0]!.en).toContain('start in term 4');
   expect(rowsOf(context).map(({ fields }) => fields)).toEqual([{}, {}, {}]);
 });
+
+test.each([
+  ['S1: 1123\nS2: 112\nS3: 1', ['1123 is read as one entry of term 1123. For several entries, add spaces: 1 1 2 3.']],
+  ['S1: 11 12\nS2: 11\nS3: 11', []],
+  ['S1: 10\nS2: 10\nS3: 1', []],
+])('the rows %j get a hint only if their terms may lack spaces', async (text, hints) => {
+  const { assumed } = await paste('raft', text);
+  expect(assumed.map(({ en }) => en).filter((note) => note.includes('spaces'))).toEqual(hints);
+});

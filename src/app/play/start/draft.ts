@@ -147,6 +147,14 @@ function findInvalid({ plugin, model }: StartContext, text: string, disk: DiskFi
   return invalid([env.self, cells.findIndex((_cell, at) => errorUpTo(at)?.en === error.en)], error);
 }
 
+/** Exams often write a log as 1123, which is also a valid single term. */
+function hintAtSpaces({ kind }: StartModel, rows: readonly Row[]): readonly Sentence[] {
+  const logs = kind === 'logs' ? rows.map(({ text }) => readRow(kind, text)) : [];
+  const joined = logs.flat().find(({ id, value }) => value === undefined && /^[1-9]{2,}$/.test(id));
+  const isSuspect = joined !== undefined && logs.every(({ length }) => length <= 1);
+  return isSuspect ? [tableSentence(['joinedTerms', joined.id, joined.id.split('').join(' ')])] : [];
+}
+
 export interface ReadStart {
   /** It has no plan, and has disks only if every row is valid. */
   readonly scenario: Scenario;
@@ -182,7 +190,11 @@ export function readRows(context: StartContext, rows: readonly Row[], limit = MA
   );
   return {
     scenario,
-    assumed: [...(promisers.length > 0 ? [tableSentence(['promises', promisers])] : []), ...assumed.map(tableSentence)],
+    assumed: [
+      ...(promisers.length > 0 ? [tableSentence(['promises', promisers])] : []),
+      ...hintAtSpaces(model, rows),
+      ...assumed.map(tableSentence),
+    ],
     problem: found && {
       isContradiction: true,
       text: sentence((language) => reasonText(found, language)),

@@ -34,6 +34,8 @@ const en = {
   lowered: (typed: string, shown: string) => `The lab’s counters end at 99,999, so ${typed} appears as ${shown}.`,
   extended: (node: string, first: string) => `${node}’s entries before ${first} were filled in.`,
   laterTerm: (term: number) => `These logs need a later election, so the servers start in term ${term}.`,
+  joinedTerms: (typed: string, spaced: string) =>
+    `${typed} is read as one entry of term ${typed}. For several entries, add spaces: ${spaced}.`,
   promises: (nodes: readonly string[]) => `A ballot without a value is read as a promise, on ${joinList(nodes)}.`,
   orderedById: 'The servers are ordered by id, because the highest id wins a tie.',
   plainZxids: (typed: string, zxid: string) =>

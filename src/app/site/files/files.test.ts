@@ -1,7 +1,9 @@
 /** Tests that every kind of file is detected correctly. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { fileKindOf } from './files.ts';
+import { reportJson } from '#checks/measure/export.ts';
+import { reportOf, smallStoreTest } from '#testing/load-tests.ts';
+import { explainUnopenable, fileKindOf } from './files.ts';
 
 const SHARED = '../shared/histories';
 
@@ -42,4 +44,26 @@ test.skipIf(!existsSync(SHARED))('published files are detected correctly (skippe
     ...filesIn('elle', /edn$/),
   ];
   expect(kinds(histories)).toEqual(histories.map((path) => `history ${path}`));
+});
+
+test.each([
+  ['', 'the file is empty'],
+  [' \n', 'the file is empty'],
+  ['one line of a log', 'does not recognise'],
+  ['{"name": "left-pad"}', 'does not recognise'],
+  ['{"format":"consensus-lab progress 1","lessons":{}}', 'import it on the Learn page'],
+])('the text %j is refused for what it is', (text, reason) => {
+  expect(fileKindOf(text)).toBeNull();
+  expect(explainUnopenable(text)?.message).toContain(reason);
+});
+
+test('a scenario with a mistake is left to the reader of scenarios', () => {
+  expect(['{"protocol": "raft"}', '{ consensusLab: 15 }'].map(explainUnopenable)).toEqual([null, null]);
+});
+
+test('the store’s report is recognised', { tags: 'slow' }, () => {
+  const spec = smallStoreTest();
+  const text = reportJson(spec.scenario, reportOf(spec));
+  expect(fileKindOf(text)).toBeNull();
+  expect(explainUnopenable(text)?.message).toContain('the report of a measured run');
 });

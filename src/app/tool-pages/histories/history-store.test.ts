@@ -5,6 +5,7 @@ import {
   historyOf,
   checkAgain,
   closeHistory,
+  dismissInitialProblem,
   restoreHistory,
   showHistory,
   stopChecking,
@@ -141,4 +142,12 @@ test('a reload checks the same history with the same options, unless it was clos
   closeHistory(after);
   await restoreHistory(afterClosing);
   expect(historyOf(afterClosing).getState().name).toBe('');
+});
+
+test('a bad initial value is not blamed on the history, and its problem goes when it is edited', async () => {
+  await showHistory(lab, FINE, 'fine.edn');
+  await checkAgain(lab, { initial: '[1' });
+  expect(historyOf(lab).getState()).toMatchObject({ problem: expect.any(String), isInitialRefused: true });
+  dismissInitialProblem(lab);
+  expect(historyOf(lab).getState()).toMatchObject({ problem: null, opened: { initial: '' } });
 });

@@ -20,6 +20,8 @@ export interface HistoryState {
   readonly bands: readonly FaultInterval[];
   /** The error from the last attempt, if it failed. */
   readonly problem: string | null;
+  /** Whether `problem` is about the initial value that the user typed. */
+  readonly isInitialRefused: boolean;
   /** Aborts the work in progress. */
   readonly work: AbortController;
 }
@@ -33,6 +35,7 @@ const empty = (): HistoryState => ({
   opened: null,
   bands: [],
   problem: null,
+  isInitialRefused: false,
   work: new AbortController(),
 });
 
@@ -65,7 +68,13 @@ export async function checkAgain(lab: Lab, question: HistoryQuestion): Promise<v
   const { opened } = historyOf(lab).getState();
   if (opened === null) return;
   const { checkOpenedHistory } = await import('./open-history.ts');
-  await doing(lab, (signal, progress) => checkOpenedHistory(opened, question, signal, progress));
+  await doing(lab, (signal, progress) => checkOpenedHistory(opened, question, signal, progress), 'initial' in question);
+}
+
+/** Removes the complaint about an initial value, once the user edits it. */
+export function dismissInitialProblem(lab: Lab): void {
+  const history = historyOf(lab);
+  if (history.getState().isInitialRefused) history.setState({ problem: null, isInitialRefused: false });
 }
 
 /**
@@ -119,11 +128,12 @@ export function stopChecking(lab: Lab): void {
 async function doing(
   lab: Lab,
   task: (signal: AbortSignal, progress: (progress: HistoryProgress) => void) => Promise<OpenedHistory>,
+  changesInitial = false,
 ): Promise<void> {
   const history = historyOf(lab);
   history.getState().work.abort();
   const work = new AbortController();
-  history.setState({ work });
+  history.setState({ work, isInitialRefused: false });
   try {
     const opened = await task(work.signal, (progress) => {
       if (!work.signal.aborted) history.setState({ progress });
@@ -133,6 +143,10 @@ async function doing(
     history.setState({ opened, bands: faultIntervals(opened.events), progress: null, problem: null });
   } catch (error) {
     if (!work.signal.aborted)
-      history.setState({ progress: null, problem: sentenceIn(errorSentence(error), lab.store.getState().language) });
+      history.setState({
+        progress: null,
+        isInitialRefused: changesInitial,
+        problem: sentenceIn(errorSentence(error), lab.store.getState().language),
+      });
   }
 }

@@ -27,7 +27,7 @@ import { Verdict } from './Verdict.tsx';
 export function CheckedHistory({ title, opened }: { readonly title: string; readonly opened: OpenedHistory }) {
   const lab = useLab();
   const strings = useStrings(historyStrings);
-  const { name, progress, problem } = useStore(historyOf(lab));
+  const { name, progress, problem, isInitialRefused } = useStore(historyOf(lab));
   const [panel, setPanel] = useState<string | null>(null);
   const view = useChart(opened);
   const { look, change, model, found, selected, go, toWrong } = view;
@@ -42,7 +42,7 @@ export function CheckedHistory({ title, opened }: { readonly title: string; read
   return (
     <ToolPage
       title={title}
-      problem={problem && joinSentences([strings.failed(name), problem])}
+      problem={problem && joinSentences([isInitialRefused ? strings.badInitial : strings.failed(name), problem])}
       headline={<Verdict opened={opened} progress={progress} />}
       settings={{ label: strings.settings, title: strings.settings, main }}
       moment={

@@ -38,31 +38,39 @@ export function OperationList({ model, found, selected, choose }: ListProps) {
     choose(bars[Math.max(0, Math.min(bars.length - 1, place < 0 ? 0 : place + step))]!.id);
   };
   return (
-    <RowList
-      ref={list}
-      className={styles.list}
-      rowHeight={ROW_HEIGHT}
-      data={bars}
-      role="listbox"
-      tabIndex={0}
-      aria-label={strings.operations}
-      aria-activedescendant={place < 0 ? undefined : `${id}${selected}`}
-      onKeyDown={move}
-    >
-      {(bar) => (
-        <Row
-          key={bar.id}
-          id={`${id}${bar.id}`}
-          bar={bar}
-          text={textOf(model, bar)}
-          row={model.rows[bar.row]!}
-          call={model.operations[bar.id]!.call}
-          wrong={bar.id === model.wrong}
-          selected={bar.id === selected}
-          choose={choose}
-        />
-      )}
-    </RowList>
+    <>
+      {/* Each row's label names its columns. */}
+      <div className={styles.columns} aria-hidden>
+        <span className={styles.event}>{strings.columns.call}</span>
+        <span>{strings.columns.process}</span>
+        <span>{strings.columns.operation}</span>
+      </div>
+      <RowList
+        ref={list}
+        className={styles.list}
+        rowHeight={ROW_HEIGHT}
+        data={bars}
+        role="listbox"
+        tabIndex={0}
+        aria-label={strings.operations}
+        aria-activedescendant={place < 0 ? undefined : `${id}${selected}`}
+        onKeyDown={move}
+      >
+        {(bar) => (
+          <Row
+            key={bar.id}
+            id={`${id}${bar.id}`}
+            bar={bar}
+            text={textOf(model, bar)}
+            row={model.rows[bar.row]!}
+            call={model.operations[bar.id]!.call}
+            wrong={bar.id === model.wrong}
+            selected={bar.id === selected}
+            choose={choose}
+          />
+        )}
+      </RowList>
+    </>
   );
 }
 

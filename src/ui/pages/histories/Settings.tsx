@@ -1,6 +1,6 @@
 /** The panel, for choosing what to check and how to display the history. */
 import { useMemo } from 'react';
-import { checkAgain } from '#app/tool-pages/histories/history-store.ts';
+import { checkAgain, dismissInitialProblem } from '#app/tool-pages/histories/history-store.ts';
 import type { OpenedHistory } from '#app/tool-pages/histories/open-history.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { Select } from '#ui/shared/theme/Select.tsx';
@@ -73,7 +73,9 @@ function QuestionPickers({ opened }: Pick<Props, 'opened'>) {
         options={opened.promises.map((name) => [name, verdictStringsOf(strings, name).name])}
         choose={(name) => void checkAgain(lab, { consistency: opened.promises.find((one) => one === name)! })}
       />
-      {opened.model !== 'list-append' && <InitialField key={opened.initial} given={opened.initial} />}
+      {opened.model !== 'list-append' && (
+        <InitialField key={[opened.initial, opened.model, opened.consistency].join()} given={opened.initial} />
+      )}
     </>
   );
 }
@@ -94,6 +96,7 @@ function InitialField({ given }: { readonly given: string }) {
         placeholder={strings.initialHint}
         spellCheck={false}
         autoCapitalize="off"
+        onChange={() => dismissInitialProblem(lab)}
         onBlur={(event) => check(event.target.value)}
         onKeyDown={(event) => {
           if (event.key === 'Enter') check(event.currentTarget.value);

@@ -30,6 +30,7 @@ export const table = translate<typeof tableStrings>('start-table', {
   lowered: (typed, shown) => zh`实验室的计数器最大为 99,999，所以 ${typed} 显示为 ${shown}。`,
   extended: (node, first) => zh`已补全 ${node} 在 ${first} 之前的条目。`,
   laterTerm: (term) => zh`这些日志需要一次更晚的选举，所以各节点从任期 ${term} 开始。`,
+  joinedTerms: (typed, spaced) => `${typed} 被读作任期为 ${typed} 的一个条目。如果是多个条目，请加上空格：${spaced}。`,
   promises: (nodes) => zh`${list(nodes)} 的提案编号没有对应的值，因此按承诺读取。`,
   orderedById: '节点已按 id 排序，因为平局时 id 最大的节点获胜。',
   plainZxids: (typed, zxid) => zh`纯数字按该行 epoch（未写明则为 1）中最后的计数器读取，所以 ${typed} 显示为 ${zxid}。`,

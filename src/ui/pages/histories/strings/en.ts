@@ -235,6 +235,8 @@ export const en = {
   /** The object's value before the first operation. */
   initial: 'Initial value',
   initialHint: 'none',
+  badInitial: 'This initial value cannot be used, so the result below is still for the previous one.',
+  columns: { call: 'Event', process: 'Process', operation: 'Operation' },
   promise: 'Guarantee',
   key: 'Key',
   allKeys: 'all keys',

@@ -8,6 +8,7 @@ import { useLab, useStrings } from '#ui/shared/use-lab.ts';
 import { kindStrings } from '#ui/run/panels/kinds/strings/en.ts';
 import { aroundName } from './about.ts';
 import styles from './parts.module.css';
+import { WEIGHTS } from './row-weights.ts';
 
 /** Each severity has its own shape as well as its own colour. */
 const ICONS = { plain: Info, good: Check, warn: TriangleAlert, bad: CircleX, muted: CircleSmall };
@@ -25,7 +26,12 @@ export function SeverityIcon({ mood, size = 14 }: { readonly mood: Severity; rea
 export function Summary({ statement: { mood, text } }: { readonly statement: Statement }) {
   const { moods } = useStrings(kindStrings);
   return (
-    <p className={styles.summary} data-mood={mood} data-conclusion>
+    <p
+      className={styles.summary}
+      data-mood={mood}
+      data-weight={mood === 'bad' ? WEIGHTS.verdict : undefined}
+      data-conclusion
+    >
       <SeverityIcon mood={mood} size={16} />
       <span>
         {moods[mood] !== '' && <span className={controls.hidden}>{moods[mood]} </span>}
