@@ -19,8 +19,11 @@ export interface RowContent {
   readonly isBusy?: boolean;
 }
 
-/** A loss outweighs everything else, however old it is. Next is new damage, and a change outweighs one row of earlier damage. */
-const WEIGHTS = { loss: 1_000, newDamage: 100, change: 4, damage: 3, busy: 1 };
+/**
+ * A loss outweighs everything else, however old it is. Next are new damage and a summary that reports a failure. A change
+ * outweighs one row of earlier damage.
+ */
+export const WEIGHTS = { loss: 1_000, newDamage: 100, verdict: 50, change: 4, damage: 3, busy: 1 };
 
 /** Returns the `data-weight` of each row of `describeRows`. Only a small window looks for what has changed. */
 export function useRowWeights<P extends Panel>(
