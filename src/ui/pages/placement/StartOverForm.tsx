@@ -7,6 +7,7 @@ import { membersAfter, newMembers, PLAN_LIMITS } from '#placement/lab/plan.ts';
 import { NumberInput } from '#ui/shared/dialog/NumberInput.tsx';
 import page from '#ui/shared/page/page.module.css';
 import controls from '#ui/shared/theme/controls.module.css';
+import { useKeptState } from '#ui/shared/use-kept-state.ts';
 import { useStrings } from '#ui/shared/use-lab.ts';
 import styles from './placement.module.css';
 import { placementViewStrings } from './strings/en.ts';
@@ -21,7 +22,7 @@ export function StartOverForm() {
   const { plan, at } = useStore(placement);
   const [typedCount, setCount] = useState(membersAfter(plan, at).length);
   const [racks, setRacks] = useState(0);
-  const [list, setList] = useState('');
+  const [list, setList] = useKeptState('server names', '');
   const hint = useId();
   const { names, problem } = readServerNames(list);
   const count = names.length || typedCount;

@@ -1,5 +1,6 @@
 /** The rules of one subject or of all: what each is for, what is violated without it, and a run that shows it. */
-import { useDeferredValue, useState } from 'react';
+import { useDeferredValue, useEffect, useRef, useState } from 'react';
+import { delayOfEdit } from '#app/site/address/pace.ts';
 import { VIOLATIONS } from '#app/tool-pages/rule-lab/violations.ts';
 import { subjectStrings } from '#app/site/subjects/strings/en.ts';
 import { groupByFamily, KEY_PLACEMENT } from '#app/site/subjects/subjects.ts';
@@ -29,10 +30,21 @@ export function RuleLab({ title, path, query }: PageProps) {
   const [chosen, setChosen] = useState([path, current].find(isChoice) ?? ALL);
   const [typed, setTyped] = useState(new URLSearchParams(query).get('find') ?? '');
   usePageLink(() => addressOf(chosen, typed));
-  const show = (subject: string, filter: string): void => {
-    setChosen(subject);
-    setTyped(filter);
+  const timer = useRef<number>(undefined);
+  useEffect(() => () => clearTimeout(timer.current), []);
+  const writeAddress = (subject: string, filter: string): void => {
+    clearTimeout(timer.current);
+    timer.current = undefined;
     history.replaceState(history.state, '', addressOf(subject, filter));
+  };
+  const choose = (subject: string): void => {
+    setChosen(subject);
+    writeAddress(subject, typed);
+  };
+  const type = (filter: string): void => {
+    setTyped(filter);
+    clearTimeout(timer.current);
+    timer.current = window.setTimeout(() => writeAddress(chosen, filter), delayOfEdit());
   };
   return (
     <ViewFrame title={title} text={strings.text}>
@@ -41,7 +53,7 @@ export function RuleLab({ title, path, query }: PageProps) {
           className={controls.field}
           aria-label={strings.subject}
           value={chosen}
-          onChange={({ target }) => show(target.value, typed)}
+          onChange={({ target }) => choose(target.value)}
         >
           <option value={ALL}>{strings.all}</option>
           {groupByFamily(subjects).map(({ family, members }) => (
@@ -60,7 +72,8 @@ export function RuleLab({ title, path, query }: PageProps) {
           aria-label={strings.search}
           placeholder={strings.search}
           value={typed}
-          onChange={(event) => show(chosen, event.target.value)}
+          onChange={(event) => type(event.target.value)}
+          onBlur={() => timer.current !== undefined && writeAddress(chosen, typed)}
         />
       </div>
       <List key={chosen} only={chosen === ALL ? undefined : chosen} sought={useDeferredValue(typed)} />
