@@ -71,6 +71,7 @@ test.describe('on a phone', () => {
   test('a teacher sets an exercise, and a student answers and hands it in', async ({ lab, page }) => {
     await lab.openAt(6);
     await lab.command('Share a link');
+    await lab.unfoldShare();
     await page.getByRole('button', { name: 'As an exercise' }).tap();
     const field = (name: string) => page.getByRole('textbox', { name, exact: true });
     await field('Question').fill('Who will <b>lead</b>?');

@@ -139,10 +139,17 @@ describe('a damaged handout', () => {
     expect((await decodeLink(plugins, link)).loadError).toBeNull();
   });
 
+  test('is refused whole if it is a measured run, whose page shows no remarks', async () => {
+    const form = { consensusLab: 15, protocol: 'raft', plan: ['1s remark Look'], measure: { duration: 1, warmUp: 0 } };
+    const { loadError } = await readFile(plugins, JSON.stringify(form));
+    expect(explain(loadError!, 'en')).toContain("a run with the field 'measure' cannot have a title");
+  });
+
   test.each([
     [{ next: [{ protocol: 'raft', plan: ['1s crash n9'] }] }, /^run 2: .*there is no node n9/],
     [{ next: [{ protocol: 'raft', next: [] }] }, /^run 2 has the field 'next'/],
     [{ next: [{ protocol: 'raft', remarks: 'x' }] }, /next\.0\.remarks is "x", but should be Array/],
+    [{ measure: { duration: 1, warmUp: 0 } }, /the field 'measure' cannot have/],
     [{ comparison: {} }, /the field 'comparison' cannot have/],
   ])('says what is wrong with %j', async (fields, message) => {
     const read = await readHandoutFile(plugins, JSON.stringify({ ...TWO_RUNS, ...fields }));

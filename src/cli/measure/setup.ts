@@ -71,6 +71,7 @@ export async function startOf(
       cli.wrong.otherProtocol(query === null ? typed : cli.wrong.theLink, shortName(saved.protocol), name),
     );
   warnOfOldFormat(context, opened);
+  if (opened.handout !== undefined) context.warn(cli.handout.notMeasured);
   // Measuring a recording makes a new run, but the link to a moment of a load test belongs to that test.
   const isRecording = length > 0 && query?.has('for') !== true;
   const scenario = isRecording ? scenarioForNewRun(opened) : saved;

@@ -17,6 +17,7 @@ export const handoutEnglish = {
   otherRun: 'the link shows a run that is not one of them; go back to the remarks on the page, and copy that link',
   takesNone:
     'a comparison, an exercise, a lesson, a question and a run of attached programs take no title or remarks; use --html with --note',
+  notMeasured: 'a measured run has no title or remarks, so its link and its file will not have them',
   leftOut: (number: number, all: number) =>
     `this is run ${number} of ${all}, and the others are not checked; replay checks them all`,
   ignoredInPlan: (count: number) =>
