@@ -5,11 +5,18 @@ import { readingTime } from '#app/learn/guide/pace.ts';
 import { handoutOf, runOnScreen } from '#app/play/handout.ts';
 import { stepsOf } from '#app/play/repeat/step-list.ts';
 import { controllerOf } from '#app/play/stepping/controller.ts';
+import { sharedRun } from '#app/site/address/address.ts';
+import { parse } from '#model/text.ts';
+import type { Scenario } from '#model/trace.ts';
+import zab from '#protocols/zab/index.ts';
 import { playFrames, stubFrames } from '#testing/frames.ts';
 import { TWO_RUNS } from '#testing/handouts.ts';
+import { idleLab } from '#testing/idle-lab.ts';
 import { openForm, remarksOf, settledHandout, stepTo } from '#testing/remarks.ts';
+import { presetOf } from '#testing/scenario-run.ts';
 import { readView } from '#testing/walk/view.ts';
 import { placeOnScreen, remarkOnScreen } from './on-screen.ts';
+import { showHandout } from './open.ts';
 import { backToRemarks, goBack, goOn, goToRun, onwardOf } from './reader.ts';
 import { stepBefore, visibleRemarks } from './under-steps.ts';
 
@@ -98,6 +105,19 @@ test('a run that never concludes still shows its violation, and then leads to th
   expect(screens[1]).toBe('raft violation');
   expect(screens).not.toContain('raft conclusion');
   expect(screens.at(-1)).toBe('two-phase conclusion');
+});
+
+test('Next remark stops at a violation of sequential consistency, which has no round of its own', async () => {
+  // n1 has applied a transaction twice, so no order explains the read.
+  const { scenario } = presetOf(zab, 'fuzzy-snapshot-broken');
+  const plan: Scenario['plan'] = [...scenario.plan, [1_900, parse('request c1>n1 get z')], [3_000, parse('crash n2')]];
+  const lab = await idleLab(zab, { ...scenario, plan });
+  const runs = [{ plugin: zab, shared: sharedRun(lab), remarks: [{ where: 'end', text: 'All is well.' }] }];
+  await showHandout(lab, { title: '', runs }, { shown: 0, keepsPlace: false });
+  while (lab.store.getState().time < 1_900) await goOn(lab);
+  const { branch, cursor, time } = lab.store.getState();
+  expect(branch.promises[cursor]).toBeGreaterThan(0);
+  expect(time).toBeLessThan(2_000);
 });
 
 test('a remark cannot make the lab conclude early', async () => {
