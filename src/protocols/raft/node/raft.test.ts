@@ -130,7 +130,7 @@ test('stays safe under faults and heals when they end', { tags: 'slow' }, () => 
       expect(leader).toBeDefined();
       const { voters, learners } = leader!.config;
       const members = states.filter(({ env }) => [...voters, ...learners].includes(env.self));
-      expect(new Set(members.map(({ commitIndex, machine }) => JSON.stringify([commitIndex, machine]))).size).toBe(1);
+      expect(new Set(members.map(({ commitIndex, machine }) => canonical([commitIndex, machine]))).size).toBe(1);
       for (const id of ['c1', 'c2']) expect(world.nodes[id]!.state).toMatchObject({ current: null, queue: [] });
     }),
     { numRuns: 25 },

@@ -1,4 +1,5 @@
 /** All properties hold under random faults, and the runs make progress. */
+import { canonical } from '#base/fingerprint.ts';
 import {
   consecutiveSeeds,
   expectCompleteNotes,
@@ -55,10 +56,10 @@ test(
       // A server that has accepted a later epoch, which was never established, has to wait for the next one.
       const members = states.filter(({ acceptedEpoch }) => acceptedEpoch <= leader.currentEpoch);
       for (const { phase, lastCommitted, machine } of members) {
-        expect([phase, lastCommitted, machine], `seed ${seed}`).toEqual([
+        expect([phase, lastCommitted, canonical(machine)], `seed ${seed}`).toEqual([
           'BROADCAST',
           leader.lastCommitted,
-          leader.machine,
+          canonical(leader.machine),
         ]);
       }
       for (const id of clients)
