@@ -48,7 +48,7 @@ export function eventObject(run: Run, event: Event): { readonly [field: string]:
 }
 
 function packetObject({ id, from, to, sent, message }: Packet): object {
-  return { id, from, to, sent, message };
+  return { id, from, to, sent, message: toPublic(message) };
 }
 
 function notes(run: Run, { effects, node }: Moment): readonly object[] {
