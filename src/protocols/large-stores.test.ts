@@ -4,14 +4,18 @@
  */
 import { afterEach, describe, expect, test } from 'vitest';
 import type { Branch } from '#app/run/branch.ts';
+import { runOf } from '#app/site/exports/events.ts';
+import { formats } from '#app/site/exports/formats.ts';
 import { DEFAULT_MAX_SMALL_KEYS, setMaxSmallKeys } from '#base/key-table.ts';
 import { lostWrites } from '#checks/lost-writes.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { parsePlan } from '#model/text.ts';
 import { playedBranch } from '#testing/played-branch.ts';
 import multiPaxos from './multi-paxos/index.ts';
+import multiPrimary from './multi-primary/index.ts';
 import primaryBackup from './primary-backup/index.ts';
 import raft from './raft/index.ts';
+import ring from './ring/index.ts';
 import zab from './zab/index.ts';
 
 const SERVERS = ['n1', 'n2', 'n3'];
@@ -72,4 +76,37 @@ describe.each([
     });
     for (const [part, count] of long!.entries()) expect(count / short![part]!, `part ${part}`).toBeLessThan(5);
   });
+});
+
+describe.each([
+  ['ring', ring],
+  ['multi-primary', multiPrimary],
+] as const)('%s', (_, plugin) => {
+  test('a server that has missed 200 keys catches up through anti-entropy', () => {
+    setMaxSmallKeys(DEFAULT_MAX_SMALL_KEYS);
+    const { moments, checkStates } = write(plugin, 200, ['100ms crash n3', '20s restart n3']);
+    const { world } = moments.at(-1)!;
+    for (const id of SERVERS)
+      expect(plugin.report(world.nodes[id]!, id)['store'], id).toEqual(Object.fromEntries(pairsOf(200)));
+    expect(checkStates.at(-1)!.violated).toEqual([]);
+  });
+
+  test.each([
+    ['all servers are up', []],
+    ['a server is down', ['100ms crash n3']],
+  ])('a late write keeps about as much as an early one while %s', (_title, faults) => {
+    const [short, long] = [75, 300].map((count) => {
+      const { moments, checkStates } = write(plugin, count, faults);
+      return [moments, checkStates].map(fieldsIn);
+    });
+    for (const [part, count] of long!.entries()) expect(count / short![part]!, `part ${part}`).toBeLessThan(5);
+  });
+});
+
+test('exports show the vectors and sets in multi-primary’s messages as ordinary objects', () => {
+  const { moments, scenario } = write(multiPrimary, 2, ['2500ms request c1 add cart milk']);
+  const text = [...formats.ndjson(runOf(multiPrimary, scenario, moments, 'en'))].join('\n');
+  expect(text).toMatch(/"type":"SyncRequest","vectors":\{"k2":\{"n\d":1\},"k1":\{"n\d":1\}\}/);
+  expect(text).toContain('"copy":{"type":"set","elements":{"milk":{');
+  expect(text).not.toContain('\\u0000');
 });

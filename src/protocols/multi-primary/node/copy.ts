@@ -2,7 +2,8 @@
  * A server's copy of one key, as a state-based CRDT (Shapiro et al. 2011). Merging is commutative, associative and
  * idempotent, so servers that have received the same updates agree, in whatever order and however often they arrived.
  */
-import { EMPTY_TABLE, toObject, valueAt, withValue, type KeyTable } from '#base/key-table.ts';
+import { differingKeysInOrder, EMPTY_TABLE, toObject, valueAt, withValue, type KeyTable } from '#base/key-table.ts';
+import { cachedPerObject } from '#base/maps.ts';
 import type { Env } from '#model/protocol.ts';
 import { join, lww, newList, sync, update } from '#protocols/shared/conflicts/node/dvv.ts';
 import { answerOf, cellsOf, isAtMost, sameCell, sameItem } from '#protocols/shared/conflicts/node/items.ts';
@@ -92,11 +93,16 @@ function mergeRegisters(env: Env, mine: Item, theirs: Item): Item {
 }
 
 function mergeElements(env: Env, mine: KeyTable<Item>, theirs: KeyTable<Item>): KeyTable<Item> {
-  return Object.entries(toObject(theirs)).reduce((elements, [element, item]) => {
-    const own = valueAt(mine, element);
+  const isObserved = follows(env, 'observed-remove');
+  const changed = isObserved ? differingKeysInOrder(theirs, mine) : Object.keys(toObject(theirs));
+  return changed.reduce((elements, element) => {
+    const [own, item] = [valueAt(mine, element), valueAt(theirs, element)];
+    if (item === undefined) return elements;
     const both = sync(own ?? NO_ITEM, item, sameCell);
-    const merged = follows(env, 'observed-remove') ? both : lww((_, { value }) => value === null, both);
-    return sameItem(own ?? null, merged) ? elements : withValue(elements, element, merged);
+    const merged = isObserved ? both : lww((_, { value }) => value === null, both);
+    // Servers that share an item need not compare it again.
+    const kept = [item, own ?? item].find((one) => sameItem(one, merged)) ?? merged;
+    return kept === own ? elements : withValue(elements, element, kept);
   }, mine);
 }
 
@@ -105,20 +111,27 @@ export function valueOf(copy: Copy | undefined): null | string | number | readon
   if (copy === undefined) return null;
   if (copy.type === 'register') return answerOf(copy.item);
   if (copy.type === 'counter') return sum(copy.increments) - sum(copy.decrements);
-  return Object.keys(toObject(copy.elements))
-    .filter((element) => hasElement(copy, element))
-    .toSorted();
+  return Object.entries(toObject(copy.elements))
+    .filter(([, item]) => hasValue(item))
+    .map(([element]) => element)
+    .sort();
 }
 
+const hasValue = (item: Item | null): boolean => cellsOf(item).some(({ value }) => value !== null);
+
 export function hasElement({ elements }: ElementSet, element: string): boolean {
-  return cellsOf(valueAt(elements, element) ?? null).some(({ value }) => value !== null);
+  return hasValue(valueAt(elements, element) ?? null);
 }
+
+/** The notes and the checkers ask for the same set's text many times. */
+const setText = cachedPerObject((set: Copy): string => `{${(valueOf(set) as readonly string[]).join(', ')}}`);
 
 /** Formats siblings as `a | b` and a set as `{a, b}`. Returns null if the key has no value. */
 export function valueText(copy: Copy | undefined): string | null {
+  if (copy?.type === 'set') return setText(copy);
   const value = valueOf(copy);
   if (value === null || typeof value !== 'object') return value === null ? null : String(value);
-  return copy!.type === 'set' ? `{${value.join(', ')}}` : value.join(' | ');
+  return value.join(' | ');
 }
 
 /** The version that a last-writer-wins register holds. */

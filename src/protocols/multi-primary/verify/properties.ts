@@ -65,12 +65,12 @@ function wrongReply({ node, packet, effects, world }: ClusterMoment, { change }:
   return firstViolation(effects, (effect) => {
     if (effect.type !== 'send' || effect.message.type !== 'ClientReply' || effect.message.status !== 'ok') return null;
     const { result } = effect.message;
-    const value = valueOf(copyOn(world, node!, command.key));
+    const copy = copyOn(world, node!, command.key);
     const isRight =
       command.op === 'get'
-        ? JSON.stringify(result) === JSON.stringify(value)
+        ? JSON.stringify(result) === JSON.stringify(valueOf(copy))
         : result === false
-          ? command.op === 'decrement' && Number(value) < command.value
+          ? command.op === 'decrement' && Number(valueOf(copy)) < command.value
           : commandText(change?.accepted?.write ?? null) === commandText(command);
     // A crash in this step may have taken the copy that the response was based on.
     if (isRight || world.nodes[node!]!.state === null) return null;

@@ -2,6 +2,7 @@
  * An item is what a server stores under a key: one or more sibling values under one clock. Stores that accept concurrent
  * writes keep either all siblings (dotted version vectors) or only the greatest timestamp (as Cassandra does).
  */
+import { cachedPerObject } from '#base/maps.ts';
 import type { Millis } from '#model/protocol.ts';
 import { values, type Dvv } from './dvv.ts';
 
@@ -30,8 +31,11 @@ export function cellsOf(item: Item | null): readonly Cell[] {
   return item === null ? [] : values(item);
 }
 
+/** The notes about every read of an item share one list. */
+const listIds = cachedPerObject((item: Item): readonly string[] => values(item).map(({ id }) => id));
+
 export function idsOf(item: Item | null): readonly string[] {
-  return cellsOf(item).map(({ id }) => id);
+  return item === null ? [] : listIds(item);
 }
 
 /** The ids in `ids` that `others` lacks. A key can have thousands of siblings, so this avoids comparing every pair. */
