@@ -11,10 +11,19 @@ export function ChangeHistory() {
   const { plan, at } = useStore(placement);
   const list = useRef<HTMLOListElement>(null);
   useEffect(() => {
-    // Only the list scrolls, so that the settings above it stay where they are.
-    const { offsetTop, offsetHeight } = list.current!.children[at] as HTMLElement;
-    const { scrollTop, clientHeight } = list.current!;
-    list.current!.scrollTop = Math.min(offsetTop, Math.max(scrollTop, offsetTop + offsetHeight - clientHeight));
+    const element = list.current!;
+    // Only the list scrolls, so that the settings above it stay where they are. It shrinks when they grow.
+    const sizes = new ResizeObserver(() => {
+      const current = element.children[at] as HTMLElement | undefined;
+      if (current === undefined) return;
+      const { offsetTop, offsetHeight } = current;
+      element.scrollTop = Math.min(
+        offsetTop,
+        Math.max(element.scrollTop, offsetTop + offsetHeight - element.clientHeight),
+      );
+    });
+    sizes.observe(element);
+    return () => sizes.disconnect();
   }, [at]);
   return (
     <>

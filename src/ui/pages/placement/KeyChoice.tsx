@@ -122,7 +122,7 @@ function Pasted() {
         {strings.pasted}
         <textarea
           className={controls.field}
-          rows={4}
+          rows={3}
           spellCheck={false}
           autoCapitalize="off"
           placeholder={strings.pastedHint}
