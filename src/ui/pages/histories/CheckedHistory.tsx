@@ -42,7 +42,9 @@ export function CheckedHistory({ title, opened }: { readonly title: string; read
   return (
     <ToolPage
       title={title}
-      problem={problem && joinSentences([isInitialRefused ? strings.badInitial : strings.failed(name), problem])}
+      problem={
+        problem && (isInitialRefused ? strings.badInitial(problem) : joinSentences([strings.failed(name), problem]))
+      }
       headline={<Verdict opened={opened} progress={progress} />}
       settings={{ label: strings.settings, title: strings.settings, main }}
       moment={

@@ -235,7 +235,7 @@ export const en = {
   /** The object's value before the first operation. */
   initial: 'Initial value',
   initialHint: 'none',
-  badInitial: 'This initial value cannot be used, so the result below is still for the previous one.',
+  badInitial: (why: string) => `The initial value cannot be used (${why}). The result below is for the previous value.`,
   columns: { call: 'Event', process: 'Process', operation: 'Operation' },
   promise: 'Guarantee',
   key: 'Key',
