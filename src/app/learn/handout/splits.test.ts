@@ -9,7 +9,8 @@ import { goOn, onwardOf } from '#app/play/remarks/reader.ts';
 import { remarkOnScreen } from '#app/play/remarks/on-screen.ts';
 import { copyOf } from '#app/play/remarks/runs.ts';
 import { provideTranslations } from '#app/screen/languages.ts';
-import { addressOfAnswer, OVERVIEW_PROTOCOLS } from '#app/site/subjects/overview.ts';
+import { addressOfSplits } from '#app/site/address/site-address.ts';
+import { OVERVIEW_PROTOCOLS } from '#app/site/subjects/overview.ts';
 import { displayWidth } from '#base/display-width.ts';
 import { REMARK_LIMITS } from '#app/share/remark-lines.ts';
 import { reachedAt } from '#checks/goals/evaluate.ts';
@@ -137,7 +138,7 @@ test.each(LANGUAGES)(
 );
 
 test.each(OVERVIEW_PROTOCOLS)('the overview’s answer for %s opens that run', async (protocol) => {
-  const reader = await openLab(addressOfAnswer(protocol, 'split'));
+  const reader = await openLab(addressOfSplits(protocol));
   expect(reader.store.getState().plugin.protocol.name).toBe(protocol);
   expect(handoutOf(reader).getState().title).toBe(splitStrings.en.title);
   reader.dispose();

@@ -1,13 +1,11 @@
 /** The home page's overview of the four protocols. */
-import { addressOfScenario, addressOfSplits } from '#app/site/address/site-address.ts';
-
 export const OVERVIEW_ADDRESS = '#/subjects?overview';
 
 export const OVERVIEW_PROTOCOLS = ['raft', 'paxos', 'zab', 'two-phase'] as const;
 export const OVERVIEW_TOPICS = ['agreement', 'leader', 'crash', 'split'] as const;
 
 export type OverviewTopic = (typeof OVERVIEW_TOPICS)[number];
-type OverviewProtocol = (typeof OVERVIEW_PROTOCOLS)[number];
+export type OverviewProtocol = (typeof OVERVIEW_PROTOCOLS)[number];
 export type OverviewCells<T, Topic extends OverviewTopic = OverviewTopic> = Record<OverviewProtocol, Record<Topic, T>>;
 export type ScenarioTopic = Exclude<OverviewTopic, 'split'>;
 
@@ -18,8 +16,3 @@ export const OVERVIEW_SCENARIOS: OverviewCells<string, ScenarioTopic> = {
   zab: { agreement: 'epoch-and-write', leader: 'surviving-proposal', crash: 'next-epoch' },
   'two-phase': { agreement: 'no-vote', leader: 'all-or-nothing', crash: 'blocked-participants' },
 };
-
-export function addressOfAnswer(protocol: OverviewProtocol, topic: OverviewTopic): string {
-  if (topic === 'split') return addressOfSplits(protocol);
-  return addressOfScenario({ protocol, scenario: OVERVIEW_SCENARIOS[protocol][topic], guided: true });
-}

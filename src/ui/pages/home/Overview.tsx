@@ -1,12 +1,24 @@
 /** How the four protocols differ. Each answer links to a run that shows it. */
 import { Play } from 'lucide-react';
-import { addressOfAnswer, OVERVIEW_PROTOCOLS, OVERVIEW_TOPICS } from '#app/site/subjects/overview.ts';
+import { addressOfScenario, addressOfSplits } from '#app/site/address/site-address.ts';
+import {
+  OVERVIEW_PROTOCOLS,
+  OVERVIEW_SCENARIOS,
+  OVERVIEW_TOPICS,
+  type OverviewProtocol,
+  type OverviewTopic,
+} from '#app/site/subjects/overview.ts';
 import { coreSubjectStrings } from '#app/site/subjects/strings/core.ts';
 import { subjectStrings } from '#app/site/subjects/strings/en.ts';
 import { addressInManual } from '#model/manual.ts';
 import { useStrings } from '#ui/shared/use-lab.ts';
 import styles from './overview.module.css';
 import { homeStrings } from './strings/en.ts';
+
+function addressOfAnswer(protocol: OverviewProtocol, topic: OverviewTopic): string {
+  if (topic === 'split') return addressOfSplits(protocol);
+  return addressOfScenario({ protocol, scenario: OVERVIEW_SCENARIOS[protocol][topic], guided: true });
+}
 
 function reveal(section: HTMLElement | null): void {
   section?.scrollIntoView();
