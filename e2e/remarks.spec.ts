@@ -99,3 +99,12 @@ test.describe('on a phone', () => {
     await expect(lab.picture.getByRole('rowheader').nth(1)).toBeInViewport({ ratio: 0.9 });
   });
 });
+
+test('the overview opens the handout about splits at the chosen protocol, and Back returns', async ({ lab, page }) => {
+  await lab.open('#/subjects?overview');
+  await page.getByRole('link', { name: 'A transaction that needs both sides cannot commit' }).click();
+  await expect(remarkOf(page)).toHaveText(/^Two-phase commit divides the data/);
+  await expect(page).toHaveURL(/&r=/);
+  await page.goBack();
+  await expect(page).toHaveURL(/\?overview$/);
+});
