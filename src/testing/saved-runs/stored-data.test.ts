@@ -7,6 +7,7 @@ import { rememberUnfinishedVisit, rememberVisit } from '#app/screen/visit.ts';
 import { isFirstVisit } from '#app/site/address/opening.ts';
 import { keepPreferences, storedPreferences } from '#app/screen/preferences.ts';
 import { reviewsOf } from '#app/learn/review/schedule.ts';
+import { settled } from '#testing/idle-lab.ts';
 import { sweep } from '#testing/sweep.ts';
 import { describeScreen, labInFakePage, savedFile, SOURCES } from './page.ts';
 import { textOf } from './saved.ts';
@@ -70,6 +71,7 @@ sweep(CASES.filter(({ source }) => !source.startsWith('#')))('file: $name', asyn
   const again = await labInFakePage();
   await openFileText(again, SOURCES, saved, source);
   if (about !== undefined) controllerOf(again).seek(form.position);
+  await settled(again);
   expect(describeScreen(again)).toMatchObject(screen);
   expect(again.trace()).toEqual(lab.trace());
 });
