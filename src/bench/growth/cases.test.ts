@@ -9,7 +9,7 @@ test('every command and library function has a case, or a reason why it has none
   const library = Object.entries(await import('#library/index.ts'));
   const functions = library.filter(([, value]) => typeof value === 'function').map(([name]) => `lib.${name}`);
   const commands = (await allCommands()).map(({ name }) => name);
-  const timed = new Set(NAMES.map(([name]) => name));
+  const timed = new Set(NAMES.map(([name]) => name!));
   expect([...timed, ...Object.keys(LEFT_OUT)].sort()).toEqual([...commands, ...functions].sort());
 });
 

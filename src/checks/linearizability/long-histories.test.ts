@@ -1,8 +1,7 @@
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { checkText } from '#testing/histories.ts';
 import { readHistory } from '#checks/histories/read.ts';
 import { check } from './check.ts';
-import type { Model } from './model.ts';
 import { modelNamed } from './models/models.ts';
 
 const times = (count: number, line: (index: number) => string): string =>
@@ -22,15 +21,10 @@ test.for(['multi-register', 'transactional-store'])(
     const start = '0 :invoke :txn [[:w 0 1]]\n0 :ok :txn [[:w 0 1]]\n';
     const { events } = readHistory(start + times(300, (key) => copyKey(key)) + copyKey(300, 7));
     const model = modelNamed(name)!;
-    const { step } = model;
-    let mostKeys = 0;
-    const counted: Model['step'] = (state, call) => {
-      mostKeys = Math.max(mostKeys, Object.keys(state as object).length);
-      return step(state, call);
-    };
-    Object.assign(model, { step: counted });
+    const step = vi.spyOn(model, 'step');
+    onTestFinished(() => step.mockRestore());
     const { verdict, firstBad } = check(events, model);
-    Object.assign(model, { step });
+    const mostKeys = Math.max(...step.mock.calls.map(([seen]) => Object.keys(seen as object).length));
     const state = Object.fromEntries(Array.from({ length: 302 }, (_, key) => [key, 1]));
     expect([verdict, firstBad]).toEqual([false, { operation: 602, states: [state] }]);
     expect(mostKeys).toBe(1);

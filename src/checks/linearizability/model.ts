@@ -35,7 +35,7 @@ export interface Model {
    */
   lost?(operations: readonly Operation[]): (from: Plain, to: Plain) => readonly LostCalls[];
   /** The indices of indeterminate operations that no valid order needs. */
-  needless?(operations: readonly Call[]): ReadonlySet<number>;
+  readonly needless?: (operations: readonly Call[]) => ReadonlySet<number>;
   /** The objects that a call uses. The default is the event's key. Calls with no object in common are independent. */
   touches?(call: Call): readonly string[];
   /** Decides linearizability without a search, in close to linear time. null: the search has to decide. */
