@@ -4,6 +4,7 @@
  */
 import { extend, isAttached, type Branch } from '#app/run/branch.ts';
 import { countWhile } from '#base/binary-search.ts';
+import { guardMemory } from '#base/memory-guard.ts';
 import { joinSentences } from '#base/prose.ts';
 import { nextMoment } from '#app/run/simulate.ts';
 import { leaderOf } from '#kernel/plan.ts';
@@ -254,6 +255,7 @@ export class Reading {
     const { position } = this;
     let manual: ReadonlySet<number> | undefined;
     while (position.seq < moments.length - 1 && !isEnough()) {
+      guardMemory();
       // In an attached run, the script also holds everything that the programs do.
       manual ??= new Set(isAttached(branch) ? [] : branch.script.map(([after]) => after + 1));
       const seq = position.seq + 1;
