@@ -57,7 +57,10 @@ export interface Question<S = unknown, M = unknown, D = unknown, P = Phrase> {
   readonly remark?: P | undefined;
   /** True if it happens in this event, false if its opposite does, and otherwise null. */
   outcome(moment: Moment<S, M, D>): boolean | null;
-  /** Describes a past event that has an outcome. Absent if only the future counts. */
+  /**
+   * Describes a past event that has an outcome. Absent if only the future counts. Of the past, only the start, restarts and
+   * events with a fact are examined.
+   */
   readonly recall?: (moment: Moment<S, M, D>, outcome: boolean) => P;
   /** True if its opposite having happened is no proof, so that `whyNot` must agree. */
   readonly needsArgument?: boolean;

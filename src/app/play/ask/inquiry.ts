@@ -8,6 +8,7 @@ import type { NodeId } from '#model/protocol.ts';
 import type { CellStatus, Phrase, Question, Questioner, Questions } from '#model/question.ts';
 import { sentence, TextError } from '#model/sentence.ts';
 import { resolveText } from '#model/text-ref.ts';
+import type { Moment } from '#model/world.ts';
 import { readQuestion } from './question-text.ts';
 import { askStrings, type AskPhrase } from './strings/en.ts';
 
@@ -42,6 +43,8 @@ export class Inquiry {
   readonly doubt: Phrase | null;
   private readonly questions: Questions;
   private readonly statuses = new Map<string, CellStatus>();
+  /** The past events that can have an outcome. Each question goes through them, and a long run has many questions. */
+  private decisive: readonly number[] | undefined;
 
   constructor(questioner: Questioner, branch: Branch, seq: number) {
     const { plugin, scenario, moments, checkStates } = branch;
@@ -101,9 +104,14 @@ export class Inquiry {
   /** The first past event with this outcome, if the past counts. */
   firstEvent(question: Question, outcome: boolean): number | null {
     if (question.recall === undefined) return null;
-    for (let seq = 0; seq <= this.seq; seq++) if (question.outcome(this.branch.moments[seq]!) === outcome) return seq;
-    return null;
+    const { moments } = this.branch;
+    this.decisive ??= [...moments.keys()].filter((seq) => seq <= this.seq && mayDecide(moments[seq]!));
+    return this.decisive.find((seq) => question.outcome(moments[seq]!) === outcome) ?? null;
   }
+}
+
+function mayDecide({ choice, effects }: Moment): boolean {
+  return choice === null || choice.type === 'restart' || effects.some(({ type }) => type === 'fact');
 }
 
 function doubtAboutRun({ harmless }: Questioner, { scenario, script, moments }: Branch, seq: number): AskPhrase | null {
