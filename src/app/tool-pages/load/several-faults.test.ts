@@ -5,6 +5,7 @@
  */
 import { expect, test } from 'vitest';
 import { headlineOfReport } from '#app/narration/verdicts/load-headline.ts';
+import { sum } from '#base/numbers.ts';
 import { Rng } from '#base/rng.ts';
 import { play } from '#kernel/replay.ts';
 import { clockSchedulerUntil } from '#kernel/schedule.ts';
@@ -53,17 +54,16 @@ function planOf(faults: readonly Fault[]): string {
     .join('\n');
 }
 
-/** The requests that ended without success, by the shard or server that was last chosen for them. */
-function errorsByPart({ protocol }: ProtocolPlugin, scenario: Scenario): ReadonlyMap<unknown, number> {
+/** The requests that ended without success, with the shard or server that was last chosen for each. */
+function errorsIn({ protocol }: ProtocolPlugin, scenario: Scenario): readonly { part: unknown; at: Millis }[] {
   const parts = new Map<unknown, unknown>();
-  const errors = new Map<unknown, number>();
+  const errors = [];
   for (const { effects, world } of play(protocol, scenario, clockSchedulerUntil(scenario, UNTIL_MS), 500_000))
     for (const effect of world.now < UNTIL_MS ? effects : []) {
       if (effect.type !== 'note') continue;
       const { id, shard, server, outcome } = effect.with;
       if (effect.note === 'routes-call' || effect.note === 'picks-server') parts.set(id, shard ?? server);
-      if (effect.note === 'load-ends' && outcome !== 'ok')
-        errors.set(parts.get(id), 1 + (errors.get(parts.get(id)) ?? 0));
+      if (effect.note === 'load-ends' && outcome !== 'ok') errors.push({ part: parts.get(id), at: world.now });
     }
   return errors;
 }
@@ -76,13 +76,21 @@ function headlineOf(plugin: ProtocolPlugin, scenario: Scenario, until = UNTIL_MS
     const pattern = new RegExp(`^(?:After )?${node} .*?(\\d+) requests? \\(`);
     return Number(sentences.flatMap((one) => pattern.exec(one)?.[1] ?? [])[0] ?? 0);
   };
-  return { report, text, sentences, errorsOf };
+  const untraced = Number(/(\d+) errors? cannot be traced to a single fault/.exec(sentences.join(' '))?.[1] ?? 0);
+  return { report, text, sentences, errorsOf, untraced };
 }
 
 function checkFaults(plugin: ProtocolPlugin, scenario: Scenario, faults: readonly Fault[]): void {
-  const { text, sentences, errorsOf } = headlineOf(plugin, scenario);
-  const errors = errorsByPart(plugin, scenario);
-  const expected = faults.map(({ part }) => errors.get(part) ?? 0);
+  const { report, text, sentences, errorsOf, untraced } = headlineOf(plugin, scenario);
+  const errors = errorsIn(plugin, scenario);
+  // Once a shard is back, its waiting requests share the routers' retries with those of a shard that is still down.
+  const isUnclear = ({ part, at }: (typeof errors)[number]): boolean => {
+    const back = report.outages.find(({ name }) => name === part)?.to ?? Infinity;
+    const bucket = at - (at % 100);
+    return back < bucket && report.outages.some(({ from, to }) => from < bucket && back < to);
+  };
+  const expected = faults.map(({ part }) => errors.filter((one) => one.part === part && !isUnclear(one)).length);
+  expect(untraced).toBe(errors.length - sum(expected));
   expect(Math.min(...expected)).toBeGreaterThan(0);
   expect(
     faults.map(({ node }) => errorsOf(node)),
@@ -108,8 +116,7 @@ test.each(SEEDS)('in a pool with seed %i, each fault has the errors of its serve
 test('the requests that waited through two outages of a shard are not charged to either', () => {
   const plan = '2s crash s1a\n3s restart s1a\n4200ms crash s1b\n7s restart s1b';
   const scenario = storeScenario({ ...LOAD, shards: 1, copies: 2, serviceTime: 20, clientTimeout: 2_500 }, plan);
-  const { report, sentences, errorsOf } = headlineOf(store, scenario);
-  const untraced = Number(/(\d+) errors? cannot be traced to a single fault/.exec(sentences.join(' '))?.[1]);
+  const { report, sentences, errorsOf, untraced } = headlineOf(store, scenario);
   expect(untraced, sentences.join('\n')).toBeGreaterThan(0);
   expect(errorsOf('s1a') + errorsOf('s1b') + untraced).toBe(report.unknown + report.failed + report.refused);
 });
@@ -120,4 +127,13 @@ test('two faults that keep one shard down share its errors', () => {
   expect(sentences[1]).toMatch(
     new RegExp(`^After “crash s1a” at 2 s and “crash s1b” at 4 s, .* ${report.unknown} requests`),
   );
+});
+
+test('a fault is not charged with more timeouts than it causes alone', () => {
+  const config = { loop: 'closed', users: 100, think: 1_000, shards: 4, copies: 2, clientTimeout: 2_500 };
+  const alone = headlineOf(store, storeScenario(config, '2s crash s1a\n5s restart s1a'));
+  const both = headlineOf(store, storeScenario(config, '2s crash s1a\n4s crash s4a\n5s restart s1a'));
+  expect(both.text).toBe('Shard s4 has been down for 6 s, because 1 of 2 copies is not a majority.');
+  expect(both.errorsOf('s1a')).toBeGreaterThan(0);
+  expect(both.errorsOf('s1a')).toBeLessThanOrEqual(alone.report.unknown);
 });

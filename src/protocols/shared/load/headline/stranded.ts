@@ -1,5 +1,6 @@
 /** Traces a request to a fault by where it failed: in a part that had an outage, or at a node that was stopped or failing. */
 import type { Unserved } from '#model/load-headline.ts';
+import { BUCKET_MS } from '#model/load.ts';
 import type { Outage } from '#model/outage.ts';
 import type { Millis } from '#model/protocol.ts';
 import type { FaultPeriod } from './fault-periods.ts';
@@ -24,14 +25,21 @@ function isStoppedBy(request: Unserved, fault: FaultPeriod): boolean {
   );
 }
 
+/** A request that outlives its own outage competes for retries with those of any other. */
+function outlivedInto(request: Unserved, own: Outage, other: Outage): boolean {
+  const ended = BUCKET_MS * Math.floor(request.to / BUCKET_MS);
+  return !own.isOngoing && own.to < ended && other.from < ended && own.to < other.to && wasCaught(request, other);
+}
+
 /** The causes that kept the request's last node from serving it. An outage is a better explanation than one stopped copy. */
 export function causesOf<T extends Cause>(request: Unserved, causes: readonly T[]): readonly T[] {
   const { lastNode } = request;
   if (lastNode === null) return [];
-  const withOutage = causes.filter(({ outages }) =>
-    outages.some((outage) => outage.nodes.includes(lastNode) && wasCaught(request, outage)),
+  const own = causes
+    .flatMap(({ outages }) => outages)
+    .filter((one) => one.nodes.includes(lastNode) && wasCaught(request, one));
+  if (own.length === 0) return causes.filter(({ faults }) => faults.some((one) => isStoppedBy(request, one)));
+  return causes.filter(({ outages }) =>
+    outages.some((other) => own.some((one) => one === other || outlivedInto(request, one, other))),
   );
-  return withOutage.length > 0
-    ? withOutage
-    : causes.filter(({ faults }) => faults.some((one) => isStoppedBy(request, one)));
 }
