@@ -1,4 +1,5 @@
 // Tests that a phone's low picture scrolls to the row that matters, unless the user has scrolled it.
+import { spawnSync } from 'node:child_process';
 import type { Locator } from '@playwright/test';
 import { findingsLightAndDark } from './axe.ts';
 import { expect, test, type Lab } from './lab.ts';
@@ -40,3 +41,22 @@ for (const [scenario, row] of [
     await goOnUntil(lab, page.getByText(/The property .* is violated/));
     await expect(lab.picture.getByText(row, { exact: true })).toBeInViewport({ ratio: 0.9 });
   });
+
+function linkOfRun(...words: readonly string[]): string {
+  const { stdout } = spawnSync(process.execPath, ['lib/cli/bin.js', 'run', ...words, '--json'], { encoding: 'utf8' });
+  const { link } = JSON.parse(stdout) as { link: string };
+  return link.slice(link.indexOf('#'));
+}
+
+test('lost writes stay in view although the last round is about other servers', async ({ lab }) => {
+  await lab.open(linkOfRun('primary-backup', '--scenario', 'replication-lag'));
+  await lab.settles();
+  await expect(lab.picture.getByText('y = 3', { exact: true })).toBeInViewport({ ratio: 0.9 });
+});
+
+test('the last lane scrolls into view if it has lost its record, even below a long violation', async ({ lab }) => {
+  const plan = '100ms request c1>n1 put x 1; put y 2; put z 3\n145ms crash n4 lose 9\n300ms restart n4';
+  await lab.open(linkOfRun('two-phase', '--scenario', 'prepared-in-memory', '--plan', plan));
+  await lab.settles();
+  await expect(lab.picture.getByText('n4', { exact: true })).toBeInViewport({ ratio: 0.9 });
+});

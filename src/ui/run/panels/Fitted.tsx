@@ -74,8 +74,9 @@ function observe(element: Element, measure: () => void): () => void {
 export function Filled({ maxScale, children }: Omit<Props, 'subject'>) {
   const frame = useRef<HTMLDivElement>(null);
   const size = useSize(frame);
+  const onScroll = useRevealedRows(frame);
   return (
-    <div ref={frame} className={styles.frame} data-fitted="filled">
+    <div ref={frame} className={styles.frame} onScroll={onScroll} data-fitted="filled">
       <div className={styles.filled} style={{ zoom: size === null ? 1 : fillScale(size, maxScale) }}>
         {children}
       </div>

@@ -9,6 +9,9 @@ export interface WeightedRow {
   readonly weight: number;
 }
 
+/** The row of a lost write outweighs all others, however old the loss is. */
+export const LOSS_WEIGHT = 1_000;
+
 /** A row counts as in view from this share of its height, or of the frame's if the row is taller. */
 const MIN_VISIBLE_SHARE = 0.6;
 /** Rows of the same weight usually show the same thing, as replicas do, so a further one adds only this share. */

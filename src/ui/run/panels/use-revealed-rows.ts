@@ -6,7 +6,7 @@
 import { useEffect, useRef, type RefObject } from 'react';
 import type { NodeId } from '#model/protocol.ts';
 import { useLabState } from '#ui/shared/use-lab.ts';
-import { chooseScrollTop, type WeightedRow } from './reveal.ts';
+import { chooseScrollTop, LOSS_WEIGHT, type WeightedRow } from './reveal.ts';
 
 /**
  * A position that the user has scrolled to is kept until another run opens. The row of `actingNode` is revealed too.
@@ -25,6 +25,10 @@ export function useRevealedRows(frame: RefObject<HTMLElement | null>, actingNode
     const reveal = (): void => {
       if (own.current === null) return;
       const rows = measureRows(view, actingNode);
+      view.toggleAttribute(
+        'data-has-loss',
+        rows.some(({ weight }) => weight >= LOSS_WEIGHT),
+      );
       if (rows.length > 0)
         view.scrollTop = chooseScrollTop(rows, view.clientHeight, view.scrollTop, lastPositionOf(view));
       own.current = view.scrollTop;

@@ -1,6 +1,7 @@
 /** The contents of a row of the log grid: its cells, and the leaders' match and next marks. */
 import { memo } from 'react';
 import { epochColour } from '#app/plugins/epoch-colours.ts';
+import { LOSS_WEIGHT } from '#ui/run/panels/reveal.ts';
 import { cellStyle } from '#ui/run/panels/kinds/parts/cell-style.ts';
 import cells from '#ui/run/panels/kinds/parts/cells.module.css';
 import type { CellContent } from './cell-content.ts';
@@ -48,6 +49,7 @@ export const Cell = memo(function Cell(props: CellProps) {
       data-subject={props.subject}
       data-fate={props.fate}
       data-lost-commit={props.isLostCommit}
+      data-weight={props.isLostCommit && LOSS_WEIGHT}
       data-removal={props.removal}
       data-fresh={emphasis === 'committed' || undefined}
       data-appended={emphasis === 'appended' || undefined}

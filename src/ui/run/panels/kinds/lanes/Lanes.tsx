@@ -7,6 +7,7 @@ import { Fragment, useRef, useState } from 'react';
 import { epochColour } from '#app/plugins/epoch-colours.ts';
 import type { Millis } from '#model/protocol.ts';
 import type { LaneMark, LanesPanel } from '#model/panels.ts';
+import { LOSS_WEIGHT } from '#ui/run/panels/reveal.ts';
 import { measureStrings } from '#ui/shared/format/strings/en.ts';
 import { useOtherPanel } from '#ui/run/panels/use-other-panel.ts';
 import { useNow } from '#ui/run/now.ts';
@@ -110,10 +111,15 @@ function Figure({ panel, rivals, detailed, isMain, isStacked }: FigureProps) {
   };
   return (
     <figure className={styles.figure} style={style} aria-label={title} data-low={isLow || undefined} data-facts>
-      {lanes.map(({ node, role, tone }, index) => {
+      {lanes.map(({ node, role, tone, marks }, index) => {
         const { top, bar, barHeight } = places[index]!;
         return (
-          <div key={node} className={styles.name} style={{ top: head + top + bar, height: barHeight }}>
+          <div
+            key={node}
+            className={styles.name}
+            style={{ top: head + top + bar, height: barHeight }}
+            data-weight={marks.some(({ kind }) => kind === 'lost' || kind === 'damage') ? LOSS_WEIGHT : undefined}
+          >
             <RowName node={node} tone={tone} epoch={null}>
               {role}
             </RowName>

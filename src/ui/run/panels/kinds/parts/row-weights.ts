@@ -1,6 +1,7 @@
 /** How much each row of a picture matters in the round on screen. A low frame scrolls to the heaviest rows. */
 import { SMALL_WINDOW } from '#app/screen/drawers.ts';
 import type { Panel } from '#model/panels.ts';
+import { LOSS_WEIGHT } from '#ui/run/panels/reveal.ts';
 import { usePanelBeforeRound } from '#ui/run/panels/use-panels.ts';
 import { useMedia } from '#ui/shared/hooks/use-media.ts';
 
@@ -23,7 +24,7 @@ export interface RowContent {
  * A loss outweighs everything else, however old it is. Next are new damage and a summary that reports a failure. A change
  * outweighs one row of earlier damage.
  */
-export const WEIGHTS = { loss: 1_000, newDamage: 100, verdict: 50, change: 4, damage: 3, busy: 1 };
+export const WEIGHTS = { loss: LOSS_WEIGHT, newDamage: 100, verdict: 50, change: 4, damage: 3, busy: 1 };
 
 /** Returns the `data-weight` of each row of `describeRows`. Only a small window looks for what has changed. */
 export function useRowWeights<P extends Panel>(

@@ -7,6 +7,7 @@ import { Zap } from 'lucide-react';
 import { joinPhrases } from '#base/prose.ts';
 import type { NodeId } from '#model/protocol.ts';
 import type { CopyState, KeyCopy, ServerRing } from '#model/server-ring.ts';
+import { LOSS_WEIGHT } from '#ui/run/panels/reveal.ts';
 import { Tear } from '#ui/run/panels/kinds/parts/Tear.tsx';
 import { useExplained } from '#ui/run/use-explained.ts';
 import controls from '#ui/shared/theme/controls.module.css';
@@ -206,6 +207,7 @@ function Row({ ring, layout, node, place, isTorn, children }: RowProps) {
             className={styles.cell}
             style={{ ...across(index), ...tintOf(ring, column.owner) }}
             data-state={cell.state}
+            data-weight={cell.state === 'lost' ? LOSS_WEIGHT : undefined}
             data-hint={cell.home}
             data-explained={column.keys.some(explained) || undefined}
             {...pointingAt(column.key)}

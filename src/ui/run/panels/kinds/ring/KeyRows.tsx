@@ -3,6 +3,7 @@ import type { CSSProperties, ReactNode } from 'react';
 import { joinPhrases } from '#base/prose.ts';
 import type { NodeId } from '#model/protocol.ts';
 import type { KeyRow, RingWalk } from '#model/server-ring.ts';
+import { LOSS_WEIGHT } from '#ui/run/panels/reveal.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { useStrings } from '#ui/shared/use-lab.ts';
 import { Tear } from '#ui/run/panels/kinds/parts/Tear.tsx';
@@ -97,6 +98,7 @@ function Row({ seat: { node, isDown, keys }, position, side, walk, isPlain, isCr
         <span
           className={`${styles.cell} ${styles.value}`}
           data-state={flaw ?? stop.value.state}
+          data-weight={flaw === 'lost' ? LOSS_WEIGHT : undefined}
           data-explained={explained(walk!.key)}
           title={stop.value.text}
         >
@@ -136,6 +138,7 @@ function Held({ node, keys, isCrowded }: HeldProps) {
             key={text}
             className={styles.cell}
             data-state={state}
+            data-weight={state === 'lost' ? LOSS_WEIGHT : undefined}
             data-terse={isTerse || undefined}
             data-explained={explained(key)}
             title={strings.held(text, status)}
