@@ -35,8 +35,11 @@ export function useRevealedRows(frame: RefObject<HTMLElement | null>, actingNode
     };
     const sizes = new ResizeObserver(reveal);
     for (const element of [view, ...view.children]) sizes.observe(element);
-    const weights = new MutationObserver(reveal);
-    weights.observe(view, { subtree: true, attributeFilter: ['data-weight'] });
+    const weights = new MutationObserver((changes) => {
+      if (changes.some(({ type, addedNodes }) => type === 'attributes' || [...addedNodes].some(hasWeight))) reveal();
+    });
+    // A picture that fills its frame can load late, without changing any size.
+    weights.observe(view, { subtree: true, childList: true, attributeFilter: ['data-weight'] });
     return () => {
       sizes.disconnect();
       weights.disconnect();
@@ -49,6 +52,9 @@ export function useRevealedRows(frame: RefObject<HTMLElement | null>, actingNode
       own.current = null;
   };
 }
+
+const hasWeight = (node: Node): boolean =>
+  node instanceof Element && node.matches('[data-weight], :has([data-weight])');
 
 const lastPositionOf = (view: HTMLElement): number => view.scrollHeight - view.clientHeight;
 
