@@ -46,18 +46,17 @@ test('a dialog keeps typed text until it is submitted or cancelled', async ({ la
 
 test('a pasted log is on screen again after a reload, and stays out of the address', async ({ lab, page }) => {
   await lab.open('#/tools/trace');
-  const log = '2024-05-01T10:00:00.000Z host=alpha started\n2024-05-01T10:00:01.000Z host=beta started';
+  const log = 'a {"a":1}\nsend\nb {"a":1, "b":1}\nreceive';
   const box = page.getByRole('textbox', { name: 'Paste a log or a trace' });
   await box.fill(log);
   await page.reload();
   await expect(box).toHaveValue(log);
   await page.getByRole('button', { name: 'Show the timeline' }).click();
-  const lane = page.getByRole('main').getByText('alpha').first();
-  await expect(box).toBeHidden();
-  await expect(lane).toBeVisible();
+  const headline = page.locator('[data-part=headline]');
+  await expect(headline).toBeVisible();
+  const text = (await headline.textContent())!;
   await page.reload();
-  await expect(lane).toBeVisible();
-  await expect(box).toBeHidden();
+  await expect(headline).toHaveText(text);
   await expect(page).toHaveURL(/#\/tools\/trace$/);
 });
 

@@ -8,6 +8,7 @@ import { membersAfter, PLAN_LIMITS, rosterOf } from '#placement/lab/plan.ts';
 import type { Member } from '#placement/placement.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { RowList, type RowListHandle } from '#ui/shared/page/RowList.tsx';
+import { useKeptState } from '#ui/shared/use-kept-state.ts';
 import { useStrings } from '#ui/shared/use-lab.ts';
 import { memberColour } from '#ui/shared/theme/placement-colours.ts';
 import { usePhone } from '#ui/shared/tool/Panel.tsx';
@@ -123,7 +124,7 @@ function Row({
 function NamedServerForm() {
   const { members: strings } = useStrings(placementViewStrings);
   const { plan, at } = useStore(placement);
-  const [name, setName] = useState('');
+  const [name, setName] = useKeptState('server name', '');
   const wanted = name.trim();
   const isTaken = membersAfter(plan, at).some(({ id }) => id === wanted);
   const free = wanted !== '' && !isTaken;

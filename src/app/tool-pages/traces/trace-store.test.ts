@@ -1,0 +1,23 @@
+/** @module-tag slow */
+import { expect, onTestFinished, test, vi } from 'vitest';
+import skeleton from '#protocols/skeleton/index.ts';
+import { stubStorage } from '#testing/browser-storage.ts';
+import { idleLab } from '#testing/idle-lab.ts';
+import { closeTrace, readAgain, restoreTrace, showTrace, traceOf } from './trace-store.ts';
+
+const loadPage = () => idleLab(skeleton, skeleton.scenarios[0]!.scenario);
+
+test('a reload opens the same log with the same expression, unless it was closed', async () => {
+  stubStorage();
+  onTestFinished(() => void vi.unstubAllGlobals());
+  const files = [{ path: 'mine.log', text: 'a|{"a":1}|send\nb|{"a":1,"b":1}|receive' }];
+  const expressions = { lines: String.raw`(?<host>\w+)\|(?<clock>.*)\|(?<event>.*)`, executions: '' };
+  const [before, after, afterClosing] = [await loadPage(), await loadPage(), await loadPage()];
+  await showTrace(before, files);
+  await readAgain(before, expressions);
+  await restoreTrace(after);
+  expect(traceOf(after).getState()).toMatchObject({ files, reading: { expressions, trace: expect.anything() } });
+  closeTrace(after);
+  await restoreTrace(afterClosing);
+  expect(traceOf(afterClosing).getState().files).toEqual([]);
+});
