@@ -224,7 +224,7 @@ test('a plan with remarks becomes a page that is named after its title and keeps
   await button(page, 'Start').click();
   await expect(remarks.getByRole('textbox')).toHaveValue('<i>Who</i> leads?');
   await lab.openShare();
-  await button(page, 'Title and remarks…').click();
+  await page.getByRole('dialog').getByRole('button', { name: 'Title and remarks…' }).click();
   await page.getByRole('textbox', { name: 'Title', exact: true }).fill('Week 3: <a> crash');
   await button(page, 'Share…').click();
   const [download] = await Promise.all([page.waitForEvent('download'), button(page, 'Save as a web page').click()]);
