@@ -36,6 +36,8 @@ test('an author writes about two runs, reloads, and reads the result', async ({ 
   await page.getByRole('dialog').getByRole('button', { name: 'Undo' }).click();
   await expect(page.getByRole('dialog').locator('q')).toHaveText(['First Raft.', 'Then Paxos.']);
   expect(await findings(lab, '[role=dialog]')).toEqual([]);
+  await page.getByRole('group', { name: 'Add a run:' }).getByRole('button', { name: 'ZAB' }).click();
+  await bandOf(page).getByRole('button', { name: 'Run 3 of 3: ZAB' }).click();
   await button(page, 'View as a reader').click();
   await expect(bandOf(page).locator('q')).toHaveText(['Two protocols', 'First Raft.']);
 });

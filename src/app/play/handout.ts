@@ -94,6 +94,12 @@ export function handoutForAddress(lab: Lab): Handout | null {
   return handout?.draft != null || relatedRun(lab) !== null ? handout : null;
 }
 
+/** The remarks that a change has moved or left without a moment. */
+export function remarksToCheck({ runs }: Handout): readonly Remark[] {
+  const remarks = runs.flatMap((run) => run.remarks);
+  return remarks.filter(({ where, place, needsCheck }) => needsCheck || place === null || where === 'unplaced');
+}
+
 /** An author who presents the handout reads it like anyone else. */
 export function isWriting(lab: Lab): boolean {
   return handoutOf(lab).getState()?.isAuthor === true && !lab.store.getState().presenting;

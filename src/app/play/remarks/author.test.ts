@@ -123,6 +123,24 @@ test('undoing a click keeps the text of its remarks, and Redo places them again'
   expect(await linesOf(lab)).toEqual(written);
 });
 
+test('another number of servers keeps the author at their remark', async () => {
+  const lab = await writeAboutCrash();
+  await goToRun(lab, 0, (await remarksOf(lab))[3]!.place);
+  await resizeRun(lab, 5);
+  await settledHandout(lab);
+  expect(remarkOnScreen(lab)).toBe('d');
+});
+
+test('an action can still be undone after a visit to another run', async () => {
+  const lab = await openForm(TWO_RUNS);
+  startWriting(lab);
+  await lab.choose(parse('crash n1'));
+  await goToRun(lab, 1);
+  await goToRun(lab, 0);
+  lab.undo();
+  expect((await settledHandout(lab)).runs[0]!.shared.trace.script).toEqual([]);
+});
+
 test('deleting the first of two equal steps leaves the second its remark', async () => {
   const plan = ['500ms crash n1', '900ms restart n1', '1500ms crash n1'];
   const lab = await openForm({ protocol: 'raft', servers: 3, plan });

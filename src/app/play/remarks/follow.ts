@@ -2,6 +2,7 @@
 import type { Lab } from '#app/lab.ts';
 import {
   handoutOf,
+  isAt,
   isWriting,
   lastPlaces,
   relatedRun,
@@ -11,6 +12,7 @@ import {
   type Remark,
 } from '#app/play/handout.ts';
 import { controllerOf } from '#app/play/stepping/controller.ts';
+import { violatedAt } from '#app/run/branch.ts';
 import { cachedPerObject } from '#base/maps.ts';
 import { canRemark, placeOnScreen } from './on-screen.ts';
 import { followPin, pinAt, type Pin } from './pins.ts';
@@ -41,8 +43,15 @@ class Follower {
     for (const remark of run.remarks.filter((one) => !anchors.has(one)))
       anchors.set(remark, { pin: pinOf(run, remark), needsCheck: remark.needsCheck === true });
     const changed = { ...run, ...captureRun(lab, run.id) };
+    const isResized = changed.shared.trace.scenario.servers.length !== run.shared.trace.scenario.servers.length;
+    const left = lastPlaces.get(lab);
+    const watched = isResized && left?.kind === 'round' && run.remarks.find((remark) => isAt(lab, remark, left));
     updateRun(lab, run.id, changed);
-    this.moving = this.moving.then(() => moveRemarks(lab, changed)).catch((error: unknown) => lab.screen.fail(error));
+    const move = async (): Promise<void> => {
+      await moveRemarks(lab, changed);
+      if (watched) await returnToRemark(lab, anchors.get(watched)!);
+    };
+    this.moving = this.moving.then(move).catch((error: unknown) => lab.screen.fail(error));
   }
 
   private update(): void {
@@ -76,6 +85,14 @@ async function pinOf(run: HandoutRun, { place, where }: Remark): Promise<Pin | n
   const branch = await copyOf(run);
   const found = place === undefined ? await findPlace(branch, where) : place;
   return found && pinAt(branch, found);
+}
+
+/** Another cluster is at another round at the same time, so the author's remark would seem to have vanished. */
+async function returnToRemark(lab: Lab, anchor: Anchor): Promise<void> {
+  const { branch, cursor, problem } = await lab.screen.queue(async () => lab.store.getState());
+  const place = runOnScreen(lab)?.remarks.find((remark) => anchors.get(remark) === anchor)?.place;
+  // A notice or a violation that the change has brought up stays on screen.
+  if (place && problem === null && !violatedAt(branch, cursor)) await controllerOf(lab).showRound(place.to);
 }
 
 async function moveRemarks(lab: Lab, run: HandoutRun): Promise<void> {

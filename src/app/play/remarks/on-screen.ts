@@ -2,7 +2,7 @@
 import type { Lab } from '#app/lab.ts';
 import { endOfStart } from '#app/narration/rounds/stops.ts';
 import { hasSteps } from '#app/play/compare/step-access.ts';
-import { remarkAt, type Place } from '#app/play/handout.ts';
+import { isAt, remarkAt, runOnScreen, type Place, type Remark } from '#app/play/handout.ts';
 import { controllerOf } from '#app/play/stepping/controller.ts';
 
 /** Lessons, exercises, comparisons, witnesses and attached programs take no remarks. */
@@ -21,7 +21,12 @@ export function placeOnScreen(lab: Lab): Place {
   return { kind, to, at: (branch.moments[to] ?? branch.moments.at(-1)!).world.now };
 }
 
-/** Returns '' if there is none. */
+export function remarksOnScreen(lab: Lab): readonly Remark[] {
+  const here = placeOnScreen(lab);
+  return runOnScreen(lab)?.remarks.filter((remark) => isAt(lab, remark, here)) ?? [];
+}
+
+/** The text of those remarks. Returns '' if there is none. */
 export function remarkOnScreen(lab: Lab): string {
   return remarkAt(lab, placeOnScreen(lab));
 }

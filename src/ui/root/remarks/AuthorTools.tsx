@@ -1,6 +1,6 @@
 /** The parts of the band that only its author sees, apart from the field. */
 import { Plus } from 'lucide-react';
-import { runOnScreen, type Handout } from '#app/play/handout.ts';
+import { remarksToCheck, runOnScreen, type Handout } from '#app/play/handout.ts';
 import { addRun, canAddRun, replaceRun } from '#app/play/remarks/author.ts';
 import { drafts, isEmpty } from '#app/play/remarks/drafts.ts';
 import { remarkStrings } from '#app/play/remarks/strings/en.ts';
@@ -20,19 +20,20 @@ interface Props {
   readonly handout: Handout;
 }
 
-/** Leads to the list if that has something for the author to look at. */
+/** Leads to whatever the author should look at, or else says that the draft is safe. */
 export function AuthorLinks({ handout }: Props) {
   const lab = useLab();
   const { band } = useStrings(remarkStrings);
   const earlier = useEarlierDrafts(handout).length;
-  const toCheck = handout.runs
-    .flatMap(({ remarks }) => remarks)
-    .filter(({ where, place, needsCheck }) => needsCheck || place === null || where === 'unplaced').length;
+  const toCheck = remarksToCheck(handout).length;
   const label = toCheck > 0 ? band.toCheck(toCheck) : earlier > 0 && isEmpty(handout) ? band.drafts(earlier) : null;
+  const className = toCheck > 0 ? `${controls.button} ${styles.doubtful}` : ACCENTED;
   return (
-    <span role="status">
-      {label !== null && (
-        <button type="button" className={ACCENTED} onClick={() => lab.openDialog({ type: 'remarks' })}>
+    <span className={styles.status} role="status">
+      {label === null ? (
+        !isEmpty(handout) && drafts.isSaved(handout.draft!) && <span>{band.saved}</span>
+      ) : (
+        <button type="button" className={className} onClick={() => lab.openDialog({ type: 'remarks' })}>
           {label}
         </button>
       )}

@@ -1,9 +1,9 @@
 /** The author's field. Every keystroke is kept, so there is nothing to save and nothing to cancel. */
 import { useEffect, useRef, type KeyboardEvent } from 'react';
 import { useStore } from 'zustand';
-import { isAt, type HandoutRun } from '#app/play/handout.ts';
+import type { HandoutRun } from '#app/play/handout.ts';
 import { canWriteHere, confirmRemark, writeHere } from '#app/play/remarks/author.ts';
-import { placeOnScreen, remarkOnScreen } from '#app/play/remarks/on-screen.ts';
+import { remarkOnScreen, remarksOnScreen } from '#app/play/remarks/on-screen.ts';
 import { remarkStrings } from '#app/play/remarks/strings/en.ts';
 import { REMARK_LIMITS } from '#app/share/remark-lines.ts';
 import { displayWidth } from '#base/display-width.ts';
@@ -27,7 +27,7 @@ export function RemarkField({ run }: { readonly run: HandoutRun }) {
   const { band, check } = useStrings(remarkStrings);
   const text = useControl(() => remarkOnScreen(lab));
   const canWrite = useControl(() => canWriteHere(lab));
-  const toCheck = useControl(() => run.remarks.filter((one) => one.needsCheck && isAt(lab, one, placeOnScreen(lab))));
+  const toCheck = useControl(() => remarksOnScreen(lab).filter(({ needsCheck }) => needsCheck));
   const invitation = useControl(({ showsConclusion }) => (showsConclusion ? band.lastPlaceholder : band.placeholder));
   const field = useRef<HTMLTextAreaElement>(null);
   const wantsFocus = useStore(fieldWantsFocus);

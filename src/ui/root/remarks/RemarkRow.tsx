@@ -53,12 +53,17 @@ export function RemarkRow({ run, remark, labelOf, edit, write }: Props) {
       {needsRepair && (
         <p className={styles.check}>
           <span>{place === null ? check.unplaced : check.moved}</span>
-          {place !== null && (
+          {place && (
+            <button type="button" className={controls.link} onClick={() => void write(place)}>
+              {check.edit}
+            </button>
+          )}
+          {place && (
             <button type="button" className={controls.link} onClick={() => edit(() => confirmRemark(lab, run, remark))}>
               {check.confirm}
             </button>
           )}
-          {canMoveHere && (
+          {place === null && canMoveHere && (
             <button type="button" className={controls.link} onClick={() => edit(() => moveRemarkHere(lab, remark))}>
               {check.moveHere}
             </button>

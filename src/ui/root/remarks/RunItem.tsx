@@ -43,7 +43,7 @@ export function RunItem({ handout, index, edit }: Props) {
     <li>
       <div className={styles.head}>
         <button type="button" className={controls.link} aria-current={isOnScreen} onClick={() => void open()}>
-          {name}
+          {name} {isOnScreen && <small>{list.onScreen}</small>}
         </button>
         {edit && index > 0 && (
           <IconButton label={list.up(name)} onClick={() => edit(() => moveRunUp(lab, index))}>

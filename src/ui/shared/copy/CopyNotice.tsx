@@ -11,7 +11,7 @@ import styles from './copy.module.css';
 import { warningsAbout } from './link-warnings.ts';
 import { LinkWarnings } from './LinkWarnings.tsx';
 import { localContentOf } from './page-link.ts';
-import { RemarksButton, RemarksInLink } from './RemarksInLink.tsx';
+import { RemarksButton, RemarksInLink, UncheckedRemarks } from './RemarksInLink.tsx';
 import { SaveWebPage } from './SaveWebPage.tsx';
 import { copyStrings } from './strings/en.ts';
 
@@ -52,6 +52,7 @@ export function CopyNotice({ text, isCopied, button, offersFile, close }: Props)
           {strings.without[omitted]}
         </p>
       )}
+      {takesRemarks && <UncheckedRemarks />}
       {takesRemarks && <RemarksInLink />}
       <LinkWarnings url={text} />
       <div className={styles.actions}>
