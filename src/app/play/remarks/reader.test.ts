@@ -6,6 +6,7 @@ import { handoutOf, runOnScreen } from '#app/play/handout.ts';
 import { stepsOf } from '#app/play/repeat/step-list.ts';
 import { controllerOf } from '#app/play/stepping/controller.ts';
 import { sharedRun } from '#app/site/address/address.ts';
+import { leaderOf } from '#kernel/plan.ts';
 import { parse } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';
 import zab from '#protocols/zab/index.ts';
@@ -86,6 +87,9 @@ test('a press during the movement finishes it instead of skipping its remark', a
   lab.setPreferences({ motion: 'full' });
   await goOn(lab);
   expect(lab.store.getState().status).toBe('playing');
+  // Only the remark's own round moves, so the picture already has the leader that is about to die.
+  const { branch, cursor } = lab.store.getState();
+  expect(leaderOf(branch.plugin.protocol, branch.moments[cursor]!.world)).not.toBeNull();
   await goOn(lab);
   expect(await screenOf(lab)).toBe('raft fault It dies.');
 });
@@ -163,6 +167,7 @@ test.each([
 ])('%s is a detour that leaves the run as it was', async (_, act) => {
   const lab = await openForm({ ...TWO_RUNS, remarks: ['event 20: Here.', 'end: There.'] });
   await goOn(lab);
+  await controllerOf(lab).next();
   const before = structuredClone(handoutOf(lab).getState()!.runs[0]!.shared.trace);
   await act(lab);
   expect([runOnScreen(lab), remarkOnScreen(lab), onwardOf(lab)]).toEqual([null, '', 'back']);
