@@ -63,7 +63,9 @@ test('a remote control goes from remark to remark, and ends an experiment', asyn
   await expect(button(page, 'Back to the remarks')).toBeVisible();
   await lab.press('PageUp');
   await expect(remarkOf(page)).toHaveText('It dies.');
-  await lab.press('PageDown', 'PageDown');
+  await lab.press('PageDown');
+  await expect(remarkOf(page)).toHaveText('Another server took over.');
+  await lab.press('PageDown');
   await expect(remarkOf(page)).toHaveText('Now a commit.');
 });
 

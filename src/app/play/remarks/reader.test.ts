@@ -76,10 +76,10 @@ test('opening a handout shows no later event, and does not simulate the run on s
   expect(controllerOf(lab).hidesFuture).toBe(true);
 });
 
-test('presses that come while a run opens are not dropped', async () => {
-  const lab = await openForm(TWO_RUNS);
-  await Promise.all(Array.from({ length: 4 }, () => goOn(lab)));
-  expect(await screenOf(lab)).toBe('two-phase conclusion');
+test('a press waits for a run that is opening, and impatient presses skip no remark', async () => {
+  const lab = await openForm({ ...TWO_RUNS, next: [{ protocol: 'raft', remarks: ['event 20: A.', 'end: B.'] }] });
+  await Promise.all([goToRun(lab, 1), goOn(lab), goOn(lab), goOn(lab)]);
+  expect(remarkOnScreen(lab)).toBe('A.');
 });
 
 test('a press during the movement finishes it instead of skipping its remark', async () => {
