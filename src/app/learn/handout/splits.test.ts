@@ -22,11 +22,13 @@ import { translations } from '#translations/index.ts';
 import { SPLIT_RUNS } from './splits.ts';
 import { splitStrings } from './strings/en.ts';
 
+type Claims = { readonly [kind in 'by' | 'not' | 'now']?: readonly string[] };
+
 /**
  * `by` lists events that have happened when the remark is shown, `not` events that have not, and `now` what is true then.
  * An opening remark speaks about the whole run, so its events may come at any time.
  */
-const CLAIMS = {
+const CLAIMS: Record<string, Record<string, Claims>> = {
   raft: {
     start: { by: ['cut n5>n1', 'cut n4>n3'], not: ['cut n4>n5', 'cut n1>n3'] },
     minority: {
@@ -80,15 +82,15 @@ const CLAIMS = {
 
 provideTranslations(translations);
 const lab = await openLab('#handout=splits');
-const { runs } = handoutOf(lab).getState();
+const { runs } = handoutOf(lab).getState()!;
 
 /** The claims that the run does not support at this moment. */
-async function findFalse(protocol, moment, { by = [], not = [], now = [] }) {
-  const branch = await copyOf(runs.find(({ plugin }) => plugin.protocol.name === protocol));
-  const { to } = await findPlace(branch, moment === 'start' ? 'end' : moment);
-  const occurs = (goal) => (reachedAt(goal, branch) ?? Infinity) <= to;
+async function findFalse(protocol: string, moment: string, { by = [], not = [], now = [] }: Claims) {
+  const branch = await copyOf(runs.find(({ plugin }) => plugin.protocol.name === protocol)!);
+  const { to } = (await findPlace(branch, moment === 'start' ? 'end' : moment))!;
+  const occurs = (goal: string) => (reachedAt(goal, branch) ?? Infinity) <= to;
   // A misspelt note would never occur.
-  for (const [, note] of not.join(' ').matchAll(/note ([\w-]+)/g)) expect(branch.plugin.notes).toHaveProperty([note]);
+  for (const [, note] of not.join(' ').matchAll(/note ([\w-]+)/g)) expect(branch.plugin.notes).toHaveProperty([note!]);
   return [
     ...by.filter((goal) => !occurs(goal)),
     ...not.filter((goal) => occurs(goal)),
@@ -98,13 +100,16 @@ async function findFalse(protocol, moment, { by = [], not = [], now = [] }) {
 
 describe.each(Object.entries(SPLIT_RUNS))('%s', (protocol, { moments }) => {
   test.each(Object.entries(moments))('the run supports the remark “%s”', async (name, moment) => {
-    expect(await findFalse(protocol, moment, CLAIMS[protocol][name])).toEqual([]);
+    expect(await findFalse(protocol, moment, CLAIMS[protocol]![name]!)).toEqual([]);
   });
 });
 
 test('a claim that is made at the wrong moment is caught', async () => {
-  expect(await findFalse('raft', '370ms', CLAIMS.raft.leaders)).toEqual(['note election-won n1 term=2', 'leads n1']);
-  expect(await findFalse('paxos', 'end', CLAIMS.paxos.chosen)).toEqual([
+  expect(await findFalse('raft', '370ms', CLAIMS['raft']!['leaders']!)).toEqual([
+    'note election-won n1 term=2',
+    'leads n1',
+  ]);
+  expect(await findFalse('paxos', 'end', CLAIMS['paxos']!['chosen']!)).toEqual([
     'note learned n4',
     'note learned n5',
     'cut n5>n1',
@@ -116,7 +121,7 @@ test('every run has five servers and the same split, and Raft has no check-quoru
     expect(shared.trace.scenario.servers).toHaveLength(5);
     expect(printPlan(shared.trace.scenario.plan)).toContain('partition n4,n5,c1 | n1,n2,n3,c2');
   }
-  expect(runs[0].shared.trace.scenario.config.checkQuorum).toBe(false);
+  expect(runs[0]!.shared.trace.scenario.config['checkQuorum']).toBe(false);
 });
 
 test.each(LANGUAGES)(
@@ -140,6 +145,6 @@ test.each(LANGUAGES)(
 test.each(OVERVIEW_PROTOCOLS)('the overview’s answer for %s opens that run', async (protocol) => {
   const reader = await openLab(addressOfSplits(protocol));
   expect(reader.store.getState().plugin.protocol.name).toBe(protocol);
-  expect(handoutOf(reader).getState().title).toBe(splitStrings.en.title);
+  expect(handoutOf(reader).getState()!.title).toBe(splitStrings.en.title);
   reader.dispose();
 });

@@ -14,7 +14,7 @@ const en = {
       end: 'The larger side kept working, and x = 1 is gone. No guarantee was violated, because that write was never acknowledged to c1.',
     },
     paxos: {
-      start: 'Paxos chooses a single value, and needs no leader. This time, each side proposes its own value.',
+      start: 'Paxos chooses a single value. Any server may propose one, and this time each side does.',
       minority: 'n5 has two promises and needs three. It does not even get as far as asking the others to accept tea.',
       chosen: 'The larger side has chosen coffee. n4 and n5 do not know that yet.',
       end: 'Once the network had healed, n5 found coffee in a promise and proposed it instead of tea. Any two majorities overlap, so it could not miss the chosen value.',
@@ -23,7 +23,7 @@ const en = {
       minority:
         'ZAB, the protocol of ZooKeeper, starts out like Raft. The leader is on the smaller side, where it logs x = 1 but cannot commit it.',
       stepDown:
-        'Here is a difference: n5 notices that it has lost its quorum, and steps down. In the Raft run, check-quorum was off, so n5 stayed leader.',
+        'Here is a difference: n5 notices that it has lost its quorum, and steps down. In Raft, that check is optional, and it was off in the first run.',
       synchronised: 'The new leader, n3, serves clients only now that a majority has adopted its history.',
       end: 'The result is the same as in Raft: x = 2 is committed, and x = 1 is discarded.',
     },

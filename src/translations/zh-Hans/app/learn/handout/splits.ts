@@ -12,7 +12,7 @@ export const table = translate<typeof splitStrings>('splits', {
       end: '多数派一侧照常工作，x = 1 则丢失了。这不违反任何保证，因为 c1 从未收到这次写入的确认。',
     },
     paxos: {
-      start: 'Paxos 只选定一个值，也不需要 Leader。这一次，两侧各自提议一个值。',
+      start: 'Paxos 只选定一个值。任何节点都可以提议，这一次两侧各提议一个。',
       minority: 'n5 得到两个承诺，但需要三个。它甚至走不到请求其他节点接受 tea 的那一步。',
       chosen: '多数派一侧已选定 coffee，而 n4 和 n5 还不知道。',
       end: '网络恢复后，n5 在承诺中发现了 coffee，于是放弃 tea，改为提议 coffee。任意两个多数派都有交集，所以它不会漏掉已选定的值。',
@@ -20,7 +20,7 @@ export const table = translate<typeof splitStrings>('splits', {
     zab: {
       minority: 'ZooKeeper 的协议 ZAB 起初和 Raft 一样：Leader 位于少数派一侧，它把 x = 1 写入日志，却无法提交。',
       stepDown:
-        '这里有一个区别：n5 发现自己失去了 Quorum，于是退位。刚才的 Raft 没有开启 CheckQuorum，所以 n5 一直是 Leader。',
+        '这里有一个区别：n5 发现自己失去了 Quorum，于是退位。在 Raft 中这项检查是可选的，第一次运行没有开启它。',
       synchronised: '直到多数派都采用了它的事务历史，新 Leader n3 才开始为客户端服务。',
       end: '结果与 Raft 相同：x = 2 已提交，x = 1 被丢弃。',
     },
