@@ -90,7 +90,7 @@ test('more groups or replicas get more servers, and a fault stays in its group',
 
 test('the servers that the user gives are never added to', () => {
   const options = { servers: 3, settings: { groups: 3, ownServers: true } };
-  expect(() => fitted(sharded, 'transfer', options)).toThrow('need at least 4 servers');
+  expect(() => fitted(sharded, 'transfer', options)).toThrow('needs at least 4 servers');
 });
 
 test('one client sends the requests of both', () => {

@@ -1,6 +1,6 @@
 /** The state of the load test page and of the store's page. There is one per browser tab, because the test is stored in the address. */
 import { createStore } from 'zustand/vanilla';
-import { markPrivate } from '#app/site/address/private-settings.ts';
+import { markPrivate } from '#app/run/private-settings.ts';
 import { loadPageOf, STORE, type LoadPageName } from './load-address.ts';
 import type { PluginSource } from '#model/plugin.ts';
 import type { Sentence } from '#model/sentence.ts';

@@ -3,6 +3,7 @@ import { matchSettingName } from '#base/names.ts';
 import type { Env, Plain, Setting } from '#model/protocol.ts';
 import { settingValue, unquote, withoutTrailer } from '#model/setting-value.ts';
 import { SettingError } from '#protocols/shared/kit/node/setting-error.ts';
+import { SETTING_KEYS } from '#model/setting-names.ts';
 import type { SettingProblems } from '#protocols/primary-backup/node/options.ts';
 import { policyOf, requireOption } from '#protocols/primary-backup/node/presets.ts';
 import { OPTIONS } from '#protocols/primary-backup/node/settings.ts';
@@ -44,7 +45,7 @@ export function withMessages<T>(compute: () => T): T {
     return compute();
   } catch (error) {
     if (!(error instanceof SettingError)) throw error;
-    const [problem, params] = [error.problem as keyof SettingProblems, error.params];
+    const [problem, params] = [error.problem as keyof SettingProblems, [...error.params, SETTING_KEYS]];
     throw primaryBackupError((strings) => (strings[problem] as (...params: readonly unknown[]) => string)(...params));
   }
 }

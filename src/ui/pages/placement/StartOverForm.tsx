@@ -43,7 +43,7 @@ export function StartOverForm() {
             <input
               type="text"
               className={controls.field}
-              placeholder="cache-a, cache-b, cache-c"
+              placeholder={strings.exampleNames}
               spellCheck={false}
               autoCapitalize="off"
               aria-describedby={hint}

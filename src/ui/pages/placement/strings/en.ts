@@ -172,6 +172,7 @@ const en = {
     many: 'Servers',
     manyHint: 'Separate the names with commas or spaces. Without names, the servers are called n1, n2, …',
     names: 'Names',
+    exampleNames: 'For example: cache-a, cache-b',
     twice: (name: string) => `The name ${name} appears twice.`,
     tooLong: (name: string, limit: number) => `“${name.slice(0, 20)}…” has more than ${limit} characters.`,
     tooMany: (limit: number) => `There can be at most ${formatNumber(limit)} servers.`,

@@ -209,6 +209,7 @@ export const table = translate<typeof placementViewStrings>('placementView', {
     many: '节点',
     manyHint: '名称之间用逗号或空格分隔。不填名称时，节点依次命名为 n1、n2……',
     names: '名称',
+    exampleNames: '例如：cache-a, cache-b',
     twice: (name) => zh`名称 ${name} 出现了两次。`,
     tooLong: (name, limit) => `“${name.slice(0, 20)}…”超过了 ${limit} 个字符。`,
     tooMany: (limit) => `节点最多只能有 ${formatNumber(limit)} 个。`,
