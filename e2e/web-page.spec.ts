@@ -219,7 +219,7 @@ test('a plan with remarks becomes a page that is named after its title and keeps
   await lab.command('New scenario');
   await page
     .getByRole('dialog')
-    .getByLabel(/^Plan/)
+    .locator('textarea')
     .fill('start remark <i>Who</i> leads?\n1s crash leader\nend remark Another one.');
   await button(page, 'Start').click();
   await expect(remarks.getByRole('textbox')).toHaveValue('<i>Who</i> leads?');

@@ -142,6 +142,16 @@ describe('remarks in a typed plan', () => {
     expect((await labWithFile(plan)).store.getState().dialog).toEqual({ type: 'scenario', plan });
   });
 
+  test('are not needed for a corrected file’s description to become a remark', async () => {
+    const lab = await labWithFile({ consensusLab: 15, protocol: 'zab', about: 'Mine', plan: ['1s crash n9'] });
+    const { dialog } = lab.store.getState();
+    const file = dialog?.type === 'scenario' ? dialog.file! : null;
+    lab.openDialog(null);
+    await openPaused(lab, file!.plugin, file!.scenario);
+    await openRemarksOfPlan(lab, SOURCES, [], file);
+    expect(textsOf(lab)).toEqual([['Mine']]);
+  });
+
   test('join those of a file whose plan had to be corrected', async () => {
     const lab = await labWithFile({ ...TWO_RUNS, plan: ['1s crash n9'] });
     const { dialog } = lab.store.getState();
