@@ -136,7 +136,7 @@ test('any file can be copied to “Build Raft yourself”', async () => {
   expect(
     savedFiles()
       .map((file) => [file.fileName, isTrackFile(file)])
-      .toSorted(),
+      .toSorted((a, b) => String(a[0]).localeCompare(String(b[0]))),
   ).toEqual([
     ['mine-2.ts', true],
     ['mine.ts', false],

@@ -1,6 +1,6 @@
 /** The keyboard-accessible list of servers, and the forms that change it. */
 import { Plus } from 'lucide-react';
-import { useEffect, useMemo, useRef, useState, type KeyboardEvent } from 'react';
+import { useEffect, useMemo, useRef, type KeyboardEvent } from 'react';
 import { useStore } from 'zustand';
 import { addServer, placement, select } from '#app/tool-pages/placement/placement-store.ts';
 import { givenRingOf } from '#placement/lab/keys.ts';
