@@ -1,4 +1,5 @@
 /** Reads a headline as a user would, and compares each of its claims with the nodes' state and the clients' history. */
+import { keyCount, valueAt, type KeyTable } from '#base/key-table.ts';
 import { items } from '#base/sequence.ts';
 import type { Conclusion } from '#model/conclusion.ts';
 import type { Operation } from '#model/operation.ts';
@@ -23,7 +24,7 @@ interface Server {
   readonly vVal?: string | null;
   readonly chosen?: { readonly value: string } | null;
   readonly participating?: Record<string, { readonly phase: string }>;
-  readonly store?: Record<string, unknown>;
+  readonly store?: KeyTable<unknown>;
   readonly hints?: unknown;
 }
 
@@ -38,7 +39,7 @@ const stateOf = ({ nodes }: World, node: string) => (nodes[node]!.state ?? {}) a
 const diskOf = ({ nodes }: World, node: string) => (nodes[node]!.durable ?? {}) as Server;
 const mentions = (data: unknown, value: string): boolean => JSON.stringify(data ?? null).includes(`"${value}"`);
 const stores = (world: World, node: string, key: string, value: string) =>
-  mentions(diskOf(world, node).store?.[key], value);
+  mentions(valueAt(diskOf(world, node).store, key), value);
 
 function epochLedBy(world: World, node: string): number | null {
   const { role, phase, currentTerm, currentEpoch } = stateOf(world, node);
@@ -132,8 +133,7 @@ const CLAIMS: readonly (readonly [RegExp, (run: Run, ...parts: string[]) => bool
   ],
   [
     /(NODES) (?:has|have) applied it/,
-    ({ past }, nodes) =>
-      nodesIn(nodes).every((node) => past.some((world) => Object.keys(stateOf(world, node).store ?? {}).length > 0)),
+    ({ past }, nodes) => nodesIn(nodes).every((node) => past.some((world) => keyCount(stateOf(world, node).store) > 0)),
   ],
   [/transaction .*is aborted/, ({ operations }) => operations.some(({ returned }) => returned?.outcome !== 'ok')],
   [

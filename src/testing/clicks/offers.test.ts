@@ -3,7 +3,7 @@
  *
  * @module-tag slow
  */
-import { toObject } from '#base/key-table.ts';
+import { toObject, type KeyTable } from '#base/key-table.ts';
 import { describe, expect, test } from 'vitest';
 import { allRepairsAt } from '#app/play/faults/heal.ts';
 import { serverActions } from '#app/play/faults/server-actions.ts';
@@ -105,8 +105,10 @@ describe('recovery', () => {
     const story = await open(recovery, 'inclusive-target');
     const beforeRestore = story.stops.findLast((stop) => story.branch.moments[stop]!.world.now < 1_000)!;
     const { moments } = clickCard(story, 'n4', kind, beforeRestore).branch;
-    const states = moments.map(({ world }) => world.nodes['n4']!.state as { role: string; db: object } | null);
-    expect(states.find((state) => state?.role === 'primary')?.db).toHaveProperty('rows', rows);
+    const states = moments.map(
+      ({ world }) => world.nodes['n4']!.state as { role: string; db: { rows: KeyTable<string> } } | null,
+    );
+    expect(toObject(states.find((state) => state?.role === 'primary')!.db.rows)).toEqual(rows);
   });
 });
 

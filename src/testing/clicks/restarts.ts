@@ -1,5 +1,6 @@
 /** Reads the sentence about a restart as a user would, and compares each phrase with the server's disk and memory. */
 import { canonical } from '#base/fingerprint.ts';
+import { keyCount, toObject, valueAt, type KeyTable } from '#base/key-table.ts';
 import { items, type Sequence } from '#base/sequence.ts';
 import type { Moment } from '#model/world.ts';
 import { ballotLabel } from '#protocols/shared/ballots/node/ballot.ts';
@@ -17,7 +18,7 @@ export type Server = Partial<
   Record<Counter, number> &
     Record<'votedFor' | 'vVal' | 'role' | 'phase' | 'leaderId', string | null> &
     Record<'leader' | 'following' | 'locks' | 'ring', unknown> &
-    Record<'store' | 'acceptor' | 'requests', Table<unknown>> &
+    Record<'acceptor' | 'requests', Table<unknown>> &
     Record<'coordinating' | 'participating', Table<Open>> &
     Record<'accepted' | 'promises', Slots> & {
       log: Log | { readonly kind: string }[];
@@ -26,7 +27,8 @@ export type Server = Partial<
       entries: Table<Entry>;
       live: Table<{ readonly entry: Entry }>;
       endings: Sequence<{ readonly outcome: string } | null>;
-      hints: Table<Table<unknown>>;
+      store: KeyTable<unknown>;
+      hints: Table<KeyTable<unknown>>;
       suspects: readonly string[];
       disk: Server;
     }
@@ -37,7 +39,8 @@ const filled = (slots?: Slots): readonly unknown[] => slots?.items?.filter((item
 const logOf = ({ log = {} }: Server): Log => (Array.isArray(log) ? {} : log);
 const lastIndex = (one: Server): number => (logOf(one).base ?? 0) + (logOf(one).entries?.length ?? 0);
 const lastZxid = (one: Server): number => Math.max(logOf(one).txns?.at(-1)?.zxid ?? 0, one.snapshot?.zxid ?? 0);
-const hintsOf = ({ hints = {} }: Server): readonly unknown[] => Object.values(hints).flatMap(Object.values);
+const hintsOf = ({ hints = {} }: Server): readonly unknown[] =>
+  Object.values(hints).flatMap((slots) => Object.values(toObject(slots)));
 const openIn = (one: Server): readonly Open[] => Object.values({ ...one.participating, ...one.coordinating });
 const entriesOf = ({ live, entries = {} }: Server): readonly Entry[] =>
   live === undefined ? Object.values(entries) : Object.values(live).map(({ entry }) => entry);
@@ -84,12 +87,12 @@ const PHRASES: readonly (readonly [RegExp, (one: Server, ...parts: string[]) => 
   ],
   [/its state as an acceptor/, (one) => size(one.acceptor)],
   [/its record of the newest coordinator/, (one) => entriesOf(one).map(({ elected }) => elected)],
-  [/its (?:data for|latest changes to) (\d+) keys/, (one, count) => atLeast(count, Object.values(one.store ?? {}))],
+  [/its (?:data for|latest changes to) (\d+) keys/, (one, count) => atLeast(count, Object.values(toObject(one.store)))],
   [/(\w+) hints?/, (one, count) => atLeast(count, hintsOf(one))],
   [/its (?:latest )?view of the ring/, (one) => one.ring],
   [
     /its (?:data for|latest changes to) (\w+)(?: and (\w+))?/,
-    ({ store }, key, other = key) => store?.[other] && store[key],
+    ({ store }, key, other = key) => valueAt(store, other) && valueAt(store, key),
   ],
   [/that it led/, (one) => /^lead/i.test(one.role!)],
   [/that it was a candidate/, (one) => one.role === 'candidate' || one.role === 'preparing'],
@@ -154,7 +157,7 @@ const amountsIn = (one: Server): readonly number[] => [
   ].map(({ length }) => length),
   Number(one.votedFor != null),
   logOf(one).entries === undefined ? lastZxid(one) : lastIndex(one),
-  one.ring === undefined ? 0 : size(one.store),
+  one.ring === undefined ? 0 : keyCount(one.store),
 ];
 
 /** The phrases that are not true of `has`, that are just as true of `lacks`, or that are unknown. */
