@@ -3,6 +3,7 @@ import { vi } from 'vitest';
 import { editorOf } from '#app/own/editor/editor.ts';
 import { ownSourceOfPage } from '#app/own/editor/page-source.ts';
 import { runCode } from '#app/own/editor/run-code.ts';
+import { deleteFile, savedFiles } from '#app/own/editor/saved-files.ts';
 import type { Lab } from '#app/lab.ts';
 import { placementLesson } from '#app/learn/course/placement-status.ts';
 import type { CodeAnswer } from '#app/state.ts';
@@ -29,11 +30,13 @@ class LocalWorker {
 
 /** Replaces the browser's globals until `closeBrowser`. `events` is the window of all tabs. */
 export function stubBrowser() {
-  // The store exists once per page, and test files share their modules.
+  // This store and the unsaved files exist once per page, and test files share their modules.
   placementLesson.setState(null, true);
   workerRequests.length = 0;
   vi.stubGlobal('Worker', LocalWorker);
-  return stubStorage();
+  const browser = stubStorage();
+  for (const { id } of savedFiles()) deleteFile(id);
+  return browser;
 }
 
 /** Lets the tabs finish their timers first. */

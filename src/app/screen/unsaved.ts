@@ -1,11 +1,9 @@
 /** Makes the browser ask before it closes or reloads a page that holds the only copy of the user's work. */
-const reasons = new Set<string>();
+const listeners = new Map<string, (event: Event) => void>();
 
-const warn = (event: Event): void => event.preventDefault();
-
-/** The listener exists only while it is needed, because it keeps a page out of Firefox's back/forward cache. */
+/** A reason has a listener only while it applies, because that keeps a page out of Firefox's back/forward cache. */
 export function warnBeforeLeaving(reason: string, applies: boolean): void {
-  if (applies) reasons.add(reason);
-  else reasons.delete(reason);
-  globalThis[reasons.size > 0 ? 'addEventListener' : 'removeEventListener']?.('beforeunload', warn);
+  const warn = listeners.get(reason) ?? ((event: Event): void => event.preventDefault());
+  listeners.set(reason, warn);
+  globalThis[applies ? 'addEventListener' : 'removeEventListener']?.('beforeunload', warn);
 }

@@ -2,13 +2,13 @@
  * Checks every claim of the handout's remarks, and the overview's answers about a split, against the runs.
  * @module-tag slow
  */
-import { describe, expect, test } from 'vitest';
+import { afterAll, describe, expect, test } from 'vitest';
 import { handoutOf } from '#app/play/handout.ts';
 import { findPlace } from '#app/play/remarks/places.ts';
 import { goOn, onwardOf } from '#app/play/remarks/reader.ts';
 import { remarkOnScreen } from '#app/play/remarks/on-screen.ts';
 import { copyOf } from '#app/play/remarks/runs.ts';
-import { provideTranslations } from '#app/screen/languages.ts';
+import { loadLanguage, provideTranslations } from '#app/screen/languages.ts';
 import { addressOfSplits } from '#app/site/address/site-address.ts';
 import { OVERVIEW_PROTOCOLS } from '#app/site/subjects/overview.ts';
 import { displayWidth } from '#base/display-width.ts';
@@ -81,6 +81,11 @@ const CLAIMS: Record<string, Record<string, Claims>> = {
 };
 
 provideTranslations(translations);
+afterAll(async () => {
+  await loadLanguage('en');
+  provideTranslations({});
+});
+
 const lab = await openLab('#handout=splits');
 const { runs } = handoutOf(lab).getState()!;
 

@@ -23,11 +23,10 @@ let browser: ReturnType<typeof stubStorage>;
 beforeEach(() => {
   stubFrames();
   browser = stubStorage();
-});
-afterEach(() => {
+  // Other test files in this thread write remarks without a storage, and those drafts stay in memory.
   for (const id of drafts.ids()) drafts.set(null, id);
-  vi.unstubAllGlobals();
 });
+afterEach(() => void vi.unstubAllGlobals());
 
 const addressOf = async (lab: Lab): Promise<string> => `#${(await linkTo(lab, true)).fragment}`;
 const namesOfDrafts = (): readonly string[] =>
