@@ -1,11 +1,13 @@
 import { afterEach, describe, expect, test } from 'vitest';
+import { DEFAULT_MAX_SMALL_KEYS, keyCount, type KeyTable } from '#base/key-table.ts';
 import { begin, type NodeCall } from '#kernel/begin.ts';
 import { commit } from '#kernel/commit.ts';
 import { initialWorld } from '#kernel/initial-world.ts';
 import { checksum, replay } from '#kernel/replay.ts';
 import type { Choice } from '#model/choice.ts';
 import type { NodeId, Protocol } from '#model/protocol.ts';
-import type { Scenario, Trace } from '#model/trace.ts';
+import { parsePlan } from '#model/text.ts';
+import { DEFAULT_NETWORK, type Scenario, type Trace } from '#model/trace.ts';
 import type { World } from '#model/world.ts';
 import { plugins } from '#protocols/index.ts';
 import { raft } from '#protocols/raft/raft.ts';
@@ -127,6 +129,21 @@ test('run a random test of Raft with the same moments as the in-place host', asy
   expect(host.living().length).toBeGreaterThan(3);
   host.dispose();
   expect(workers.running.size).toBe(0);
+}, 60_000);
+
+test('a store that outgrows a small table is the same in workers as in place', async () => {
+  const keys = DEFAULT_MAX_SMALL_KEYS + 6;
+  const plan = parsePlan(
+    Array.from({ length: keys }, (_, i) => `${600 + i * 60}ms request c1 put k${i} ${i}`).join('\n'),
+  );
+  const scenario = { ...busyRaft(7), servers: ['n1', 'n2', 'n3'], network: DEFAULT_NETWORK, plan };
+  const trace: Trace = { version: 1, scenario, script: [], length: 1_800 };
+  const { host } = await openHost(raft as Protocol, 7, spawnNode, { start: 30_000, answer: 30_000 });
+  const moments = await playInHost(host, raft as Protocol, trace);
+  host.dispose();
+  expect(difference(moments, replay(raft as Protocol, trace))).toBeNull();
+  const { machine } = moments.at(-1)!.world.nodes['n1']!.state as { machine: { store: KeyTable<string> } };
+  expect(keyCount(machine.store)).toBe(keys);
 }, 60_000);
 
 /** The first random test on one of these scenarios that lasts for more than 200 events. */
