@@ -66,7 +66,7 @@ test('logs with the same name open together, and the page says how they were rea
 test('a scenario in an old format names the defaults that it keeps', async () => {
   const lab = await openLab();
   await openFiles(lab, [new File(['{"consensusLab":1,"protocol":"raft"}'], 'old.json')]);
-  await expect.element(page.getByText(/strictPreVote.*set "consensusLab" to/)).toBeVisible();
+  await expect.element(page.getByText(/Strict pre-vote.*set "consensusLab" to/)).toBeVisible();
 });
 
 test('each step of an etcd trace shows the state of every server', async () => {
