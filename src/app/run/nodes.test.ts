@@ -86,3 +86,13 @@ test('postponed workers are closed if another run has opened before they are rea
   expect(late).toHaveBeenCalledOnce();
   expect(current).not.toHaveBeenCalled();
 });
+
+test('postponed workers start only once, even if both the page and a handout ask for them', async () => {
+  const { scenario } = raft.scenarios[0]!;
+  const openHost = vi.fn(async (): Promise<OpenedHost> => ({ host: copyingHost, fallback: null }));
+  const run = new Run(openHost, raft, scenario, null, { replaced() {}, hostLost() {} });
+  run.postponeWorkers();
+  await run.restartFrom(scenario);
+  await Promise.all([run.startWorkers(), run.startWorkers()]);
+  expect(openHost).toHaveBeenCalledOnce();
+});
