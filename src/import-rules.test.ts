@@ -360,7 +360,7 @@ describe('the import rules', () => {
 
 test('the layer diagram matches the import rules', () => {
   const [, picture] = /```mermaid\nflowchart TD\n([^]*?)```/.exec(
-    readFileSync(join(root, 'docs/architecture.md'), 'utf8'),
+    readFileSync(join(root, 'docs/contributing/architecture.md'), 'utf8'),
   )!;
   const arrows = picture!
     .trim()

@@ -1,4 +1,4 @@
-/** Warns of flags that are accepted but have no effect. `docs/add-a-command.md` explains how commands use this. */
+/** Warns of flags that are accepted but have no effect. `docs/contributing/add-a-command.md` explains how commands use this. */
 import { cli } from './strings/strings.ts';
 
 interface Output {

@@ -12,14 +12,14 @@ test('the page on adding a protocol quotes the smallest one', () => {
   const folder = join(root, 'src/protocols/skeleton');
   const files = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((path) => path.endsWith('.ts'));
   const code = files.map((path) => readFileSync(join(folder, path), 'utf8')).join('\n');
-  const page = readFileSync(join(root, 'docs/add-a-protocol.md'), 'utf8');
+  const page = readFileSync(join(root, 'docs/contributing/add-a-protocol.md'), 'utf8');
   const quotes = [...page.matchAll(/```ts\n([^]*?)```/g)].map(([, quote]) => quote!);
   expect(quotes.length).toBeGreaterThan(3);
   for (const quote of quotes) expect(code).toContain(quote);
 });
 
 test('the page on adding a command quotes a real one', () => {
-  const page = readFileSync(join(root, 'docs/add-a-command.md'), 'utf8');
+  const page = readFileSync(join(root, 'docs/contributing/add-a-command.md'), 'utf8');
   const [, quote] = /```ts\n([^]*?)```/.exec(page)!;
   expect(readFileSync(join(root, 'src/cli/commands/shrink.ts'), 'utf8')).toContain(quote);
 });
@@ -49,6 +49,12 @@ test('the address of every released page still leads to its text', () => {
   });
   expect(links).toContain('presenting.md#pictures');
   expect(links.filter((link) => !leadsSomewhere('docs/README.md', link))).toEqual([]);
+});
+
+test('CONTRIBUTING.md lists every page for contributors', () => {
+  const contributing = readFileSync(join(root, 'CONTRIBUTING.md'), 'utf8');
+  const pages = readdirSync(join(root, 'docs/contributing'));
+  expect(pages.filter((name) => !contributing.includes(`](docs/contributing/${name})`))).toEqual([]);
 });
 
 test('every page that uses npx links to the installation', () => {

@@ -12,6 +12,7 @@ export interface Written {
 export const written: readonly Written[] = [
   'README.md',
   'CONTRIBUTING.md',
+  'src/testing/README.md',
   ...readdirSync(join(root, 'docs'), { recursive: true, encoding: 'utf8' })
     .filter((path) => path.endsWith('.md'))
     .map((path) => join('docs', path)),

@@ -1,7 +1,7 @@
 /**
  * Guides as authors write them: a script holds the logic, a string table holds the sentences, and keys join the two. The
  * type of a script is derived from its English texts, so a missing or surplus text is a compile error.
- * See docs/writing-guides.md.
+ * See docs/contributing/writing-guides.md.
  */
 import { assert } from '#base/assert.ts';
 import type { Action, Goal, Guide, Guides, GuideText, Option, Question, Stop, Task, Variation } from './guide.ts';

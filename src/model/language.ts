@@ -1,6 +1,6 @@
 /**
  * String tables and other values that depend on the reader's language. English is built in. The page can add other
- * languages while it runs; see `docs/translating.md`.
+ * languages while it runs; see `docs/contributing/translating.md`.
  */
 
 /**

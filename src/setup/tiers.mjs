@@ -87,7 +87,7 @@ export function budgetNotice({ testResults }) {
     .toSorted((a, b) => b.ms - a.ms);
   if (overBudget.length === 0) return [];
   return [
-    `Notice: over the quick tier's budget of ${TEST_BUDGET_MS / 1000} s per test and ${FILE_BUDGET_MS / 1000} s per file (see CONTRIBUTING.md):`,
+    `Notice: over the quick tier's budget of ${TEST_BUDGET_MS / 1000} s per test and ${FILE_BUDGET_MS / 1000} s per file (see src/testing/README.md):`,
     ...overBudget.slice(0, MAX_NOTICES).map(({ label, ms }) => `  ${(ms / 1000).toFixed(1)} s  ${label}`),
     ...(overBudget.length > MAX_NOTICES ? [`  and ${overBudget.length - MAX_NOTICES} more`] : []),
   ];

@@ -1,4 +1,4 @@
-/** Finds the translations. Each is a folder here, named by its language tag; see `docs/translating.md`. */
+/** Finds the translations. Each is a folder here, named by its language tag; see `docs/contributing/translating.md`. */
 import type { TranslationLoaders } from '#app/screen/languages.ts';
 import type { Translation } from '#model/language.ts';
 

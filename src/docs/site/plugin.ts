@@ -2,8 +2,8 @@
  * The Vite plugin that turns the files of `docs/` into modules. The query selects the export: `?page`, `?sections` or
  * `?contents`. `ui/pages/docs` imports them.
  *
- * Each page is a chunk of its own, and `docs/README.md` is the table of contents. Links to files outside `docs/` become
- * plain text, and a Mermaid diagram is shown as text. To link to a run, write `http://127.0.0.1:4173/#/raft/figure-8`.
+ * Each page is a chunk of its own, and `docs/README.md` is the table of contents. Links to files outside the manual
+ * become plain text. To link to a run, write `http://127.0.0.1:4173/#/raft/figure-8`.
  */
 import { existsSync, readFileSync } from 'node:fs';
 import { join, posix, relative } from 'node:path';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { written } from '#docs/written.ts';
 import { GLOSSARY_PATH, manualPageName } from '#model/manual.ts';
-import { parseContents, renderPage, resolveLink, splitIntoSections } from './render.ts';
+import { isInManual, parseContents, renderPage, resolveLink, splitIntoSections } from './render.ts';
 
 const render = (markdown: string, path = 'guide.md') => renderPage(path, markdown, (picture) => `asset:${picture}`);
 
@@ -9,7 +9,8 @@ const files = new Map(
   written
     .map(({ path, text }) => [path.replaceAll('\\', '/'), text] as const)
     .filter(([path]) => path.startsWith('docs/'))
-    .map(([path, text]) => [path.slice('docs/'.length), text]),
+    .map(([path, text]) => [path.slice('docs/'.length), text] as const)
+    .filter(([path]) => isInManual(path)),
 );
 
 /** Lists the links between pages whose page or section does not exist. */
@@ -53,6 +54,7 @@ test.each([
   ['https://raft.github.io/', 'https://raft.github.io/'],
   ['../../src/main.tsx', null],
   ['../../CONTRIBUTING.md', null],
+  ['../contributing/architecture.md', null],
 ])('the link %s becomes %s', (href, address) => {
   expect(resolveLink('reference/commands.md', href)).toBe(address);
 });
@@ -79,10 +81,6 @@ test('a screenshot has its size before it has loaded', () => {
   const header = Buffer.from('89504e470d0a1a0a0000000d494844520000044c0000026c', 'hex');
   const { html } = renderPage('guide.md', '![A card](card.png)', String, () => header);
   expect(html).toContain('<img src="card.png" alt="A card" width="1100" height="620" loading="lazy">');
-});
-
-test('a Mermaid diagram is shown as text', () => {
-  expect(render('```mermaid\nflowchart TD\n  ui --> app & base\n```').html).toContain('<code>ui → app, base</code>');
 });
 
 test('sections have plain text for the search', () => {

@@ -25,7 +25,12 @@ export function resolveLink(path: string, href: string): string | null {
   if (/^(https?:|mailto:|#\/|#[^#]*=)/.test(href)) return href;
   const [file = '', anchor] = href.split('#');
   const target = file === '' ? path : posix.join(posix.dirname(path), file);
-  return target.endsWith('.md') && !target.startsWith('../') ? addressInManual(manualPageName(target), anchor) : null;
+  return isInManual(target) ? addressInManual(manualPageName(target), anchor) : null;
+}
+
+/** `path` is relative to `docs/`. The pages for contributors are read in the repository, and are not part of the site. */
+export function isInManual(path: string): boolean {
+  return path.endsWith('.md') && !path.startsWith('../') && !path.startsWith('contributing/');
 }
 
 /** `path` is relative to `docs/`. Both functions get the path of a picture relative to the page. */
@@ -65,8 +70,7 @@ export function renderPage(
     return `<span data-diagram tabindex="0"><img ${attributes}></span>`;
   };
   // Wide code and tables scroll, so the keyboard must be able to reach them.
-  renderer.code = ({ text, lang }) =>
-    `<pre tabindex="0"><code>${escapeHtml(lang === 'mermaid' ? diagramAsText(text) : text)}</code></pre>\n`;
+  renderer.code = ({ text }) => `<pre tabindex="0"><code>${escapeHtml(text)}</code></pre>\n`;
   renderer.table = function (token) {
     return `<div data-table tabindex="0">${Renderer.prototype.table.call(this, token)}</div>\n`;
   };
@@ -80,20 +84,6 @@ function sizeAttributes(picture: Buffer): string {
   const isPng = picture.toString('latin1', 1, 4) === 'PNG';
   if (isPng) return ` width="${picture.readUInt32BE(16)}" height="${picture.readUInt32BE(20)}"`;
   return / width="\d+" height="\d+"/.exec(picture.toString())?.[0] ?? '';
-}
-
-/** Mermaid is too large to ship for a few diagrams. Without its header and with real arrows, the source is readable. */
-function diagramAsText(source: string): string {
-  return source
-    .split('\n')
-    .slice(1)
-    .map((line) =>
-      line
-        .trim()
-        .replaceAll(/\s*-+>+\s*/g, ' → ')
-        .replaceAll(' & ', ', '),
-    )
-    .join('\n');
 }
 
 export function splitIntoSections(markdown: string): readonly ManualSection[] {

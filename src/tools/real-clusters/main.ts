@@ -1,4 +1,4 @@
-/** The entry point of `npm run real`; see docs/real-clusters.md. */
+/** The entry point of `npm run real`; see docs/contributing/real-clusters.md. */
 import { openSync } from 'node:fs';
 import { readArguments, USAGE } from './arguments.ts';
 import { compare, runInLab, SEEDS } from './lab-run.ts';

@@ -1,4 +1,4 @@
-/** The entry point of `npm run soak`; see CONTRIBUTING.md. */
+/** The entry point of `npm run soak`; see `src/testing/README.md`. */
 import { spawnSync } from 'node:child_process';
 import { randomInt } from 'node:crypto';
 import { parseArgs } from 'node:util';

@@ -1,4 +1,4 @@
-/** The entry point of `npm run translations`; see `docs/translating.md`. */
+/** The entry point of `npm run translations`; see `docs/contributing/translating.md`. */
 import { root } from '#setup/dependencies.mjs';
 import { runCommand } from './command.ts';
 

@@ -1,6 +1,6 @@
 /**
  * The table of routes, with one entry per page. Addresses, shortcuts and search entries derive from it; see
- * `docs/add-a-page.md`. The table is not part of the first load.
+ * `docs/contributing/add-a-page.md`. The table is not part of the first load.
  */
 import type { ComponentType } from 'react';
 import { parsePageAddress, type PagePath } from '#app/site/address/site-address.ts';

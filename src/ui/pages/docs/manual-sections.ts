@@ -6,7 +6,7 @@ type SectionsByPage = ReadonlyMap<string, readonly ManualSection[]>;
 
 const english: SectionsByPage = new Map(
   Object.entries(
-    import.meta.glob<readonly ManualSection[]>(['/docs/**/*.md', '!/docs/zh-Hans.md'], {
+    import.meta.glob<readonly ManualSection[]>(['/docs/**/*.md', '!/docs/contributing/**', '!/docs/zh-Hans.md'], {
       query: '?sections',
       import: 'sections',
       eager: true,

@@ -9,9 +9,9 @@ export const contents: readonly ManualGroup[] = Object.values(
 ).flat();
 
 const loaders = new Map(
-  Object.entries(import.meta.glob<ManualPage>('/docs/**/*.md', { query: '?page', import: 'page' })).map(
-    ([path, load]) => [manualPageName(path.slice('/docs/'.length)), load],
-  ),
+  Object.entries(
+    import.meta.glob<ManualPage>(['/docs/**/*.md', '!/docs/contributing/**'], { query: '?page', import: 'page' }),
+  ).map(([path, load]) => [manualPageName(path.slice('/docs/'.length)), load]),
 );
 const requested = new Map<string, Promise<ManualPage>>();
 
