@@ -4,7 +4,7 @@ import { extend, firstBranch, type Branch } from '#app/run/branch.ts';
 import { encodeLink } from '#app/share/codec.ts';
 import { apply } from '#kernel/kernel.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
-import { mainPanelOf } from '#model/main-panel.ts';
+import { mainPanelOf } from '#model/panels/main-panel.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { openingScenario, type ScenarioPreset } from '#model/scenario-preset.ts';
 

@@ -5,7 +5,7 @@
 import { assemble } from '#app/share/scenario.ts';
 import { Checkpoints } from '#checks/measure/checkpoints.ts';
 import { measuring } from '#checks/measure/measure.ts';
-import type { Bucket, Report } from '#model/load.ts';
+import type { Bucket, Report } from '#model/load/load.ts';
 import type { Millis } from '#model/protocol.ts';
 import { parsePlan } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';

@@ -6,7 +6,7 @@ import { countWhile } from '#base/binary-search.ts';
 import { canonical } from '#base/fingerprint.ts';
 import { append, at, replace, sequence, type Sequence } from '#base/sequence.ts';
 import type { Expectation } from '#model/choice.ts';
-import type { LoadClaims } from '#model/load.ts';
+import type { LoadClaims } from '#model/load/load.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Effect, NodeId, OpId, Params, Plain } from '#model/protocol.ts';
 import type { Moment, World } from '#model/world.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { append, sequence } from '#base/sequence.ts';
-import { keyValueAccesses } from '#model/accesses.ts';
+import { keyValueAccesses } from '#model/story/accesses.ts';
 import type { Outcome, Plain } from '#model/protocol.ts';
 import { NO_HISTORY, type Operation } from './history.ts';
 import { StaleReads } from './stale-reads.ts';

@@ -4,7 +4,7 @@
  */
 import { cachedPerObject } from '#base/maps.ts';
 import { items } from '#base/sequence.ts';
-import type { Access, AccessesOf } from '#model/accesses.ts';
+import type { Access, AccessesOf } from '#model/story/accesses.ts';
 import type { OpId, Plain } from '#model/protocol.ts';
 import type { History, Operation } from './history.ts';
 

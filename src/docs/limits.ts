@@ -27,7 +27,7 @@ import { MOST_TEXT } from '#cli/commands/attach/live/live-run.ts';
 import { LONGEST_START_MS } from '#cli/commands/attach/live/program.ts';
 import { LINES_PER_SECOND, LONGEST_LINE } from '#cli/commands/attach/process/lines.ts';
 import { MEGABYTE, SANDBOX_LIMITS } from '#hosts/own/limits.ts';
-import { LOAD_LIMITS } from '#model/load.ts';
+import { LOAD_LIMITS } from '#model/load/load.ts';
 import { MAX_INITIAL_ENTRIES, MAX_LISTED_ENTRIES, MAX_SEARCHED_ENTRIES, MAX_SNAPSHOT_INDEX } from '#model/start.ts';
 import { LIMITS } from '#model/world.ts';
 import { PLAN_LIMITS } from '#placement/lab/plan.ts';

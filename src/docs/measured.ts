@@ -1,6 +1,6 @@
 /** Generates the sections of a protocol's page about measured runs: designs, experiments, the checklist and results. */
 import { FIXED_LANGUAGE } from '#model/language.ts';
-import type { Measurable } from '#model/load.ts';
+import type { Measurable } from '#model/load/load.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { code, table, type Section } from './markdown.ts';
 

@@ -15,7 +15,7 @@ import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Phrase } from '#model/question.ts';
 import { TextError } from '#model/sentence.ts';
 import { MAX_LISTED_ENTRIES } from '#model/start.ts';
-import type { Round } from '#model/story.ts';
+import type { Round } from '#model/story/story.ts';
 import { print } from '#model/text.ts';
 import type { Trace } from '#model/trace.ts';
 import { limitSearches, logLengths, withLabName } from './ask-input.ts';

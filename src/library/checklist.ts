@@ -1,6 +1,6 @@
 /** The checklist of a design. Setting up its runs and evaluating them are separate, so the caller decides where they run. */
 import { canonical } from '#base/fingerprint.ts';
-import type { ChecklistItem as Item } from '#model/load.ts';
+import type { ChecklistItem as Item } from '#model/load/load.ts';
 import { shortName } from '#model/own-name.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { BadInput } from './bad-input.ts';

@@ -23,7 +23,7 @@ import { lostValue, lostWrites, NO_WRITES, withObservedLosses, written, type Wri
 import { NO_COSTS, addCosts, type Costs } from '#checks/tally.ts';
 import { TimeoutLog, type Timeout } from '#checks/timeouts.ts';
 import { checkingIsolation } from '#checks/transactions/run.ts';
-import type { LoadClaims } from '#model/load.ts';
+import type { LoadClaims } from '#model/load/load.ts';
 import { pluginFor, type Measurements, type ProtocolPlugin } from '#model/plugin.ts';
 import type { Property } from '#model/property.ts';
 import type { Millis, NodeId, OpId, Plain } from '#model/protocol.ts';

@@ -1,7 +1,7 @@
 /** The result of a measured run of the whole store, for both the library and the command line. */
 import { violationText } from '#app/plugins/property-strings.ts';
 import { bucketFields, withErrorsAsUnknown, wrongAnswerFields } from '#checks/measure/export.ts';
-import type { Bucket, Report } from '#model/load.ts';
+import type { Bucket, Report } from '#model/load/load.ts';
 import { pluginFor, type ProtocolPlugin } from '#model/plugin.ts';
 import { LANGUAGE } from './input.ts';
 import type { MeasureOptions, StoreResult } from './measure-types.ts';

@@ -2,8 +2,8 @@
 import { wholeNumber } from '#app/share/scenario.ts';
 import type { LoadError } from '#app/share/strings/load-error.ts';
 import { errorShare } from '#checks/measure/sweep.ts';
-import { mergeHistograms, summarise } from '#model/histogram.ts';
-import type { Report } from '#model/load.ts';
+import { mergeHistograms, summarise } from '#model/load/histogram.ts';
+import type { Report } from '#model/load/load.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { BadInput } from './bad-input.ts';
 import { strings, throwFirstLoadError } from './input.ts';

@@ -1,5 +1,5 @@
 /** A focus narrows the timeline and the stage of a busy run to one part of it, such as a shard or a request. */
-import type { WrongAnswer } from './load.ts';
+import type { WrongAnswer } from './load/load.ts';
 import type { Millis, NodeId, OpId } from './protocol.ts';
 import type { Scenario } from './trace.ts';
 import type { Moment, Packet } from './world.ts';

@@ -3,7 +3,7 @@
  * readers who are new to the protocol, and is loaded on demand (`ProtocolPlugin.stageView`).
  */
 import type { Env, Fact, NodeId, Plain } from './protocol.ts';
-import type { Tally } from './story.ts';
+import type { Tally } from './story/story.ts';
 import type { Topics } from './view.ts';
 import type { Moment, NodeRecord } from './world.ts';
 

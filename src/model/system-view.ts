@@ -1,6 +1,6 @@
 /** A whole system at one moment: clients, a balancer, routers and replicated shards. It is drawn instead of a circle of servers. */
 import type { NodeStatus } from './ids.ts';
-import type { Severity, Tone } from './panel-base.ts';
+import type { Severity, Tone } from './panels/panel-base.ts';
 import type { NodeId } from './protocol.ts';
 
 export interface SystemView {

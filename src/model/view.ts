@@ -4,7 +4,7 @@
  * table, so there is one view per language.
  */
 import type { FocusSource } from './focus.ts';
-import type { Field, LaneMark, LogCell, MatrixCell, Panel, RingArc, RingKey, Span, Tone } from './panels.ts';
+import type { Field, LaneMark, LogCell, MatrixCell, Panel, RingArc, RingKey, Span, Tone } from './panels/panels.ts';
 import type { Fact, Millis, NodeId, Params } from './protocol.ts';
 import type { Roster } from './roster.ts';
 import type { SystemView } from './system-view.ts';

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { play } from '#kernel/replay.ts';
 import { clockSchedulerUntil } from '#kernel/schedule.ts';
-import { MOST_OUTAGES, type Outage } from '#model/outage.ts';
+import { MOST_OUTAGES, type Outage } from '#model/load/outage.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Millis } from '#model/protocol.ts';
 import type { Scenario } from '#model/trace.ts';

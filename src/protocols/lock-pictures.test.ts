@@ -6,7 +6,7 @@ import { describe, expect, test } from 'vitest';
 import { withTornSteps } from '#checks/fuzz/torn.ts';
 import { checkMoment, initialCheckState } from '#checks/properties.ts';
 import { play } from '#kernel/replay.ts';
-import type { LockPanel } from '#model/panels.ts';
+import type { LockPanel } from '#model/panels/panels.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Env } from '#model/protocol.ts';
 import { parsePlan } from '#model/text.ts';

@@ -7,7 +7,7 @@ import { panelsOf } from '#app/plugins/plugin-view.ts';
 import { extend, firstBranch, firstViolation, type Branch } from '#app/run/branch.ts';
 import { play } from '#kernel/replay.ts';
 import { clockSchedulerUntil } from '#kernel/schedule.ts';
-import type { LockPanel } from '#model/panels.ts';
+import type { LockPanel } from '#model/panels/panels.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { ScenarioPreset } from '#model/scenario-preset.ts';
 import { presetOf } from '#testing/scenario-run.ts';

@@ -4,7 +4,7 @@ import { initialWorld } from '#kernel/initial-world.ts';
 import { apply } from '#kernel/kernel.ts';
 import { clockScheduler, type Scheduler } from '#kernel/schedule.ts';
 import type { Choice } from '#model/choice.ts';
-import type { LoadClaims } from '#model/load.ts';
+import type { LoadClaims } from '#model/load/load.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
 import { parse, parsePlan } from '#model/text.ts';

@@ -5,7 +5,7 @@ import { stopsAhead, advance, namedStops, STOP_TIMEOUT_MS, solveTask, withoutPla
 import { cutAfter, firstBranch, type Branch } from '#app/run/branch.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { ScenarioPreset } from '#model/scenario-preset.ts';
-import type { Guide, Stop, Task } from '#model/guide.ts';
+import type { Guide, Stop, Task } from '#model/story/guide.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
 
 /** A task must not complete by itself within this time. */

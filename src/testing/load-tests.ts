@@ -1,7 +1,7 @@
 /** Small load tests of the balancer and the store, for the tests of their pages. */
 import type { RunSpec } from '#app/tool-pages/load/load-test.ts';
 import { assemble, type ScenarioParts } from '#app/share/scenario.ts';
-import type { Report } from '#model/load.ts';
+import type { Report } from '#model/load/load.ts';
 import balancer from '#protocols/balancer/index.ts';
 import store from '#protocols/store/index.ts';
 import { measuredRun } from './measured-run.ts';

@@ -1,6 +1,6 @@
 /** Runs a measurement to its end and keeps the buckets. */
 import { measuring, type MeasuringOptions } from '#checks/measure/measure.ts';
-import type { Bucket, Report } from '#model/load.ts';
+import type { Bucket, Report } from '#model/load/load.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Scenario } from '#model/trace.ts';
 

@@ -2,7 +2,7 @@
 import { messageName } from '#app/plugins/notation.ts';
 import { viewOf } from '#app/plugins/plugin-view.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
-import type { Round } from '#model/story.ts';
+import type { Round } from '#model/story/story.ts';
 import { linkId, type Moment, type Packet } from '#model/world.ts';
 import { nodesIn, type Told } from './story.ts';
 

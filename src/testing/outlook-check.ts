@@ -11,7 +11,7 @@ import { clockScheduler, clockSchedulerUntil } from '#kernel/schedule.ts';
 import { CATEGORY, type Choice } from '#model/choice.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Millis, NodeId, Outcome, Params, Plain } from '#model/protocol.ts';
-import type { Prediction } from '#model/story.ts';
+import type { Prediction } from '#model/story/story.ts';
 import { printPlan } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';
 import { LIMITS, type Moment, type World } from '#model/world.ts';

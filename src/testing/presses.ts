@@ -9,9 +9,9 @@ import { readingOf } from '#app/narration/rounds/stops.ts';
 import { controllerOf } from '#app/play/stepping/controller.ts';
 import { assert } from '#base/assert.ts';
 import { goalTest } from '#checks/goals/goals.ts';
-import type { Goal } from '#model/guide.ts';
+import type { Goal } from '#model/story/guide.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
-import type { Round } from '#model/story.ts';
+import type { Round } from '#model/story/story.ts';
 import { idleLab } from './idle-lab.ts';
 import { presetOf } from './scenario-run.ts';
 

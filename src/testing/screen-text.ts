@@ -6,8 +6,8 @@ import { readingOf } from '#app/narration/rounds/stops.ts';
 import { nameOperations } from '#app/narration/verdicts/operation-names.ts';
 import { outcomeAt } from '#app/narration/verdicts/outcome-at.ts';
 import { controllerOf } from '#app/play/stepping/controller.ts';
-import { mainPanelOf } from '#model/main-panel.ts';
-import type { Panel } from '#model/panels.ts';
+import { mainPanelOf } from '#model/panels/main-panel.ts';
+import type { Panel } from '#model/panels/panels.ts';
 
 /** The caption and the verdict on screen, and the rounds, servers, messages and main picture from event `from` on. */
 export async function screenTextSince(lab: Lab, from: number): Promise<string> {

@@ -1,7 +1,7 @@
 /** Passes the checkers' results to the pictures, so that no picture approves of a run that has violated a property. */
 import type { CheckedRun } from '#checks/goals/checked-run.ts';
 import { PROMISES, type Verdict } from '#checks/properties.ts';
-import type { Panel } from '#model/panels.ts';
+import type { Panel } from '#model/panels/panels.ts';
 import type { PropertyFailure } from '#model/view.ts';
 
 export type CheckResults = Pick<CheckedRun, 'plugin' | 'moments' | 'checkStates' | 'monitors' | 'promises'>;

@@ -5,7 +5,7 @@ import type { Choice } from '#model/choice.ts';
 import type { Language } from '#model/language.ts';
 import { ID, ID_START, WORD_END, WORD_START } from '#model/operation-ids.ts';
 import { isOwnName } from '#model/own-name.ts';
-import type { Panel } from '#model/panels.ts';
+import type { Panel } from '#model/panels/panels.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { timerText } from '#model/protocol-strings.ts';
 import type { StageView } from '#model/stage-view.ts';

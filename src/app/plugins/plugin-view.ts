@@ -3,7 +3,7 @@
  * plugin is never asked about a message that is not its own.
  */
 import type { CheckState } from '#checks/properties.ts';
-import type { Panel } from '#model/panels.ts';
+import type { Panel } from '#model/panels/panels.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { FIXED_LANGUAGE, type Language } from '#model/language.ts';
 import type { NodeId } from '#model/protocol.ts';

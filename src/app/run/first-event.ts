@@ -1,5 +1,5 @@
 import { goalTest } from '#checks/goals/goals.ts';
-import type { Goal } from '#model/guide.ts';
+import type { Goal } from '#model/story/guide.ts';
 import type { Branch } from './branch.ts';
 
 /** Returns the first event in (`after`, `upTo`] that meets a guide's goal, or null. */

@@ -1,6 +1,6 @@
 /** Evaluates goals over whole runs. A goal is reached at the first moment at which it holds. See docs/goals.md. */
 import { clockScheduler } from '#kernel/schedule.ts';
-import type { Goal } from '#model/guide.ts';
+import type { Goal } from '#model/story/guide.ts';
 import type { Millis } from '#model/protocol.ts';
 import { MEANINGS, type Holds } from './conditions.ts';
 import type { CheckedRun } from './checked-run.ts';

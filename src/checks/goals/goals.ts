@@ -17,7 +17,7 @@
  * over whole runs from them.
  */
 import type { CheckState, Verdict } from '#checks/properties.ts';
-import type { Goal } from '#model/guide.ts';
+import type { Goal } from '#model/story/guide.ts';
 import type { Plain } from '#model/protocol.ts';
 import { sentence, TextError } from '#model/sentence.ts';
 import { print } from '#model/text.ts';

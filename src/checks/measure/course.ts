@@ -1,6 +1,6 @@
 /** Keeps what a headline needs to know about the course of a run, since a report has no buckets. */
-import { NO_QUEUE, type Course, type QueueRecord, type Unserved } from '#model/load-headline.ts';
-import type { Bucket } from '#model/load.ts';
+import { NO_QUEUE, type Course, type QueueRecord, type Unserved } from '#model/load/load-headline.ts';
+import type { Bucket } from '#model/load/load.ts';
 import type { Draft, Millis, NodeId } from '#model/protocol.ts';
 
 export class CourseRecorder {

@@ -1,7 +1,7 @@
 /** Measured runs as CSV and JSON. The column and field names are data, so they are not translated. */
-import { summarise } from '#model/histogram.ts';
-import { meanParts } from '#model/latency-parts.ts';
-import type { Bucket, Counts, LatencySummary, Mark, Measurable, Report, SweepPoint } from '#model/load.ts';
+import { summarise } from '#model/load/histogram.ts';
+import { meanParts } from '#model/load/latency-parts.ts';
+import type { Bucket, Counts, LatencySummary, Mark, Measurable, Report, SweepPoint } from '#model/load/load.ts';
 import { print, printPlan } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';
 

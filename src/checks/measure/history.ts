@@ -2,7 +2,7 @@
 import type { HistoryEvent } from '#checks/histories/event.ts';
 import { check } from '#checks/linearizability/check.ts';
 import { keyValue } from '#checks/linearizability/models/key-value.ts';
-import { LOAD_LIMITS, type Report } from '#model/load.ts';
+import { LOAD_LIMITS, type Report } from '#model/load/load.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Millis, OpId, Outcome, Plain } from '#model/protocol.ts';
 import type { Moment } from '#model/world.ts';

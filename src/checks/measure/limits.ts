@@ -1,5 +1,5 @@
 /** Refuses a measured run that would exceed `LOAD_LIMITS`, before it starts. */
-import { BUCKET_MS, LOAD_LIMITS, type Measurable } from '#model/load.ts';
+import { BUCKET_MS, LOAD_LIMITS, type Measurable } from '#model/load/load.ts';
 import { shortName } from '#model/own-name.ts';
 import { pluginFor, type ProtocolPlugin } from '#model/plugin.ts';
 import type { Millis } from '#model/protocol.ts';

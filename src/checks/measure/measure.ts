@@ -8,9 +8,9 @@
  * library sets up sweeps and checklists but leaves the measuring to its caller, so threads, `--shard` and the library
  * give the same results.
  */
-import { meanParts, mergeHoldUps } from '#model/latency-parts.ts';
-import type { LivePicture } from '#model/live-picture.ts';
-import { BUCKET_MS, CHECKPOINT_MS, LOAD_LIMITS, type Bucket, type Mark, type Report } from '#model/load.ts';
+import { meanParts, mergeHoldUps } from '#model/load/latency-parts.ts';
+import type { LivePicture } from '#model/load/live-picture.ts';
+import { BUCKET_MS, CHECKPOINT_MS, LOAD_LIMITS, type Bucket, type Mark, type Report } from '#model/load/load.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Millis } from '#model/protocol.ts';
 import { TextError } from '#model/sentence.ts';

@@ -3,9 +3,9 @@ import { fmix32 } from '#base/prng.ts';
 import type { CheckState } from '#checks/properties.ts';
 import { clockReading } from '#kernel/clock.ts';
 import { namesSeveralNodes } from '#model/choice-nodes.ts';
-import { histogramOf } from '#model/histogram.ts';
-import type { LatencyTracer } from '#model/latency-parts.ts';
-import type { Unserved } from '#model/load-headline.ts';
+import { histogramOf } from '#model/load/histogram.ts';
+import type { LatencyTracer } from '#model/load/latency-parts.ts';
+import type { Unserved } from '#model/load/load-headline.ts';
 import {
   BUCKET_MS,
   type Bucket,
@@ -17,9 +17,9 @@ import {
   type Mark,
   type Measurable,
   type TrafficCounter,
-} from '#model/load.ts';
-import { OpenRequests } from '#model/open-requests.ts';
-import { NO_OUTAGES, type Outage, type OutageLog, type OutageWatch } from '#model/outage.ts';
+} from '#model/load/load.ts';
+import { OpenRequests } from '#model/load/open-requests.ts';
+import { NO_OUTAGES, type Outage, type OutageLog, type OutageWatch } from '#model/load/outage.ts';
 import type { Draft, Fact, Millis, NodeId } from '#model/protocol.ts';
 import type { Scenario } from '#model/trace.ts';
 import { wasPlanned, type Moment, type World } from '#model/world.ts';

@@ -1,5 +1,5 @@
 /** Measures one system at several request rates, for the curve of latency against throughput. */
-import { LOAD_LIMITS, type Report, type SweepPoint } from '#model/load.ts';
+import { LOAD_LIMITS, type Report, type SweepPoint } from '#model/load/load.ts';
 import { pluginFor, type ProtocolPlugin } from '#model/plugin.ts';
 import { TextError } from '#model/sentence.ts';
 import type { Scenario } from '#model/trace.ts';

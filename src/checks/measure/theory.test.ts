@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { QueueModel } from '#model/load.ts';
+import type { QueueModel } from '#model/load/load.ts';
 import { loadedScenario, loadedServer } from '#testing/loaded-server.ts';
 import { erlangC, predict, theoryCurve } from './theory.ts';
 

@@ -1,6 +1,6 @@
 /** What queueing theory predicts. It is drawn behind the measured points, and no measured number depends on it. */
 import { exp } from '#base/portable-math.ts';
-import type { QueueModel } from '#model/load.ts';
+import type { QueueModel } from '#model/load/load.ts';
 
 export interface TheoryPoint {
   /** Requests per second. */

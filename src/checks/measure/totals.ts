@@ -1,7 +1,7 @@
 /** Adds up buckets, without keeping them. */
-import { mergeHistograms, summarise } from '#model/histogram.ts';
-import { LATENCY_PARTS, mergeHoldUps, NO_HOLD_UPS, partsFrom, type LatencyParts } from '#model/latency-parts.ts';
-import { BUCKET_MS, type Bucket, type Counts, type Gauges, type Histogram, type Report } from '#model/load.ts';
+import { mergeHistograms, summarise } from '#model/load/histogram.ts';
+import { LATENCY_PARTS, mergeHoldUps, NO_HOLD_UPS, partsFrom, type LatencyParts } from '#model/load/latency-parts.ts';
+import { BUCKET_MS, type Bucket, type Counts, type Gauges, type Histogram, type Report } from '#model/load/load.ts';
 import type { Draft, NodeId } from '#model/protocol.ts';
 import { noCounts } from './meter.ts';
 

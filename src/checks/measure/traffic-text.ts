@@ -1,7 +1,7 @@
 /** The counts of a run's traffic as phrases, for the page and the command line. */
 import type { Language } from '#model/language.ts';
 import type { NodeId } from '#model/protocol.ts';
-import type { Traffic } from '#model/traffic.ts';
+import type { Traffic } from '#model/load/traffic.ts';
 import { measureStrings } from './strings/strings.ts';
 
 export interface TrafficText {

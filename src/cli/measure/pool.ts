@@ -6,7 +6,7 @@ import { workerThread } from '#library/thread.ts';
 import type { FromBatchWorker, ToBatchWorker } from '#hosts/measure/wire.ts';
 import { startWorker, type BackgroundWorker } from '#hosts/background-worker.ts';
 import { measureSetup, type MeasuredRun, type MeasuredSetup } from '#library/measure.ts';
-import { BUCKET_MS, CHECKPOINT_MS, type Bucket, type Report } from '#model/load.ts';
+import { BUCKET_MS, CHECKPOINT_MS, type Bucket, type Report } from '#model/load/load.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Millis } from '#model/protocol.ts';
 

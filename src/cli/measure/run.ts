@@ -9,7 +9,7 @@ import { measureEnglish as strings } from '#cli/strings/en-measure.ts';
 import { cli, LANGUAGE } from '#cli/strings/strings.ts';
 import type { MeasureResult } from '#library/measure-types.ts';
 import { measureResult, withEarlyEnd, type MeasuredSetup } from '#library/measure.ts';
-import type { Bucket } from '#model/load.ts';
+import type { Bucket } from '#model/load/load.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Scenario } from '#model/trace.ts';
 import type { MeasureFlags } from './flags.ts';

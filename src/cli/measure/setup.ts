@@ -23,7 +23,7 @@ import {
   type MeasuredSetup,
   type Start,
 } from '#library/measure.ts';
-import { LOAD_LIMITS } from '#model/load.ts';
+import { LOAD_LIMITS } from '#model/load/load.ts';
 import { shortName } from '#model/own-name.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Scenario } from '#model/trace.ts';

@@ -9,7 +9,7 @@ import { namesIn, stateCounts, unguaranteedLines } from '#cli/state-lines.ts';
 import { measureEnglish as strings } from '#cli/strings/en-measure.ts';
 import { cli, LANGUAGE } from '#cli/strings/strings.ts';
 import type { MeasureResult, SweepPoint } from '#library/measure-types.ts';
-import type { QueueModel } from '#model/load.ts';
+import type { QueueModel } from '#model/load/load.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 
 const texts = measureStrings[LANGUAGE];

@@ -1,6 +1,6 @@
 /** The entry point of the command line's measuring threads. It measures one whole run at a time, and keeps no checkpoints. */
 import { measuring } from '#checks/measure/measure.ts';
-import { CHECKPOINT_MS } from '#model/load.ts';
+import { CHECKPOINT_MS } from '#model/load/load.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { importPlugin } from '#protocols/registry.ts';
 import type { FromBatchWorker, ToBatchWorker } from './wire.ts';

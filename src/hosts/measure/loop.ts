@@ -3,7 +3,7 @@ import { Checkpoints, seeking } from '#checks/measure/checkpoints.ts';
 import { measuring } from '#checks/measure/measure.ts';
 import { sweeping, sweepRates } from '#checks/measure/sweep.ts';
 import { yieldToEventLoop } from '#hosts/event-loop.ts';
-import { BUCKET_MS, CHECKPOINT_MS, type Bucket } from '#model/load.ts';
+import { BUCKET_MS, CHECKPOINT_MS, type Bucket } from '#model/load/load.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { FromMeasurer, Outputs, Progress, Task, ToMeasurer } from './wire.ts';
 

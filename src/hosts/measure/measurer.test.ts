@@ -1,7 +1,7 @@
 /** @module-tag slow */
 import { expect, test } from 'vitest';
 import type { WorkerLike } from '#hosts/nodes/worker-link.ts';
-import type { Bucket, Report } from '#model/load.ts';
+import type { Bucket, Report } from '#model/load/load.ts';
 import balancer from '#protocols/balancer/index.ts';
 import { reportOf, smallLoadTest } from '#testing/load-tests.ts';
 import { MeasureLoop } from './loop.ts';

@@ -1,5 +1,5 @@
 /** The messages between the page and the worker that measures runs. */
-import type { Bucket, Checkpoint, Report, SweepPoint } from '#model/load.ts';
+import type { Bucket, Checkpoint, Report, SweepPoint } from '#model/load/load.ts';
 import type { Millis } from '#model/protocol.ts';
 import type { Scenario } from '#model/trace.ts';
 

@@ -1,7 +1,7 @@
 /** The protocol: load generators, one or two layers of balancers, and servers with queues. */
 import { MAX_RUN_SERVERS } from '#balancing/limits.ts';
 import { connectionCorrections } from '#model/connection-corrections.ts';
-import { LOAD_LIMITS } from '#model/load.ts';
+import { LOAD_LIMITS } from '#model/load/load.ts';
 import type { Connections, Plain, Protocol } from '#model/protocol.ts';
 import { generatorCode } from '#protocols/shared/load/node/generator.ts';
 import { parseLoadCommand, parseSlowdown } from '#protocols/shared/load/text/commands.ts';

@@ -1,5 +1,5 @@
 /** Tests how Chubby's lock chart shows KeepAlives and masters. */
-import type { LockPanel } from '#model/panels.ts';
+import type { LockPanel } from '#model/panels/panels.ts';
 import { parsePlan } from '#model/text.ts';
 import { replayScenario } from '#testing/scenario-run.ts';
 import { lockPictures } from '#testing/lock-picture.ts';

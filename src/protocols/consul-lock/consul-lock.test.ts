@@ -3,7 +3,7 @@
  * timing against Consul.
  * @module-tag slow
  */
-import type { TablePanel } from '#model/panels.ts';
+import type { TablePanel } from '#model/panels/panels.ts';
 import { parsePlan } from '#model/text.ts';
 import { servers } from '#protocols/shared/kit/scenarios/scenario-spec.ts';
 import type { OperatorNotes } from '#protocols/shared/locks/node/notes.ts';

@@ -3,7 +3,7 @@
  * timing against etcd.
  * @module-tag slow
  */
-import type { LockPanel, RulerPanel, TablePanel } from '#model/panels.ts';
+import type { LockPanel, RulerPanel, TablePanel } from '#model/panels/panels.ts';
 import { parsePlan } from '#model/text.ts';
 import { servers } from '#protocols/shared/kit/scenarios/scenario-spec.ts';
 import type { CallNotes } from '#protocols/shared/locks/node/leader-client.ts';

@@ -1,5 +1,5 @@
 /** The Raft plugin: the protocol with its view, strings, properties, rules and scenarios. */
-import { INTRODUCTION } from '#model/guide.ts';
+import { INTRODUCTION } from '#model/story/guide.ts';
 import { definePlugin } from '#model/plugin.ts';
 import { keysAtRiskOfRepeat, storeGuarantee } from '#protocols/shared/client/verify/guarantee.ts';
 import { spec } from '#protocols/shared/client/node/key-value.ts';

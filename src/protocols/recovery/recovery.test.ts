@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { withTornSteps } from '#checks/fuzz/torn.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
-import type { RecoveryPanel } from '#model/panels.ts';
+import type { RecoveryPanel } from '#model/panels/panels.ts';
 import { printPlan } from '#model/text.ts';
 import { planOutcome } from '#testing/plan-outcome.ts';
 import { runPlan, runScenario } from '#testing/recovery-run.ts';

@@ -6,7 +6,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { assembleNew } from '#app/share/start-problem.ts';
 import { RunRecord } from '#library/record.ts';
-import type { LoadClaims } from '#model/load.ts';
+import type { LoadClaims } from '#model/load/load.ts';
 import type { Scenario } from '#model/trace.ts';
 import { failuresOf, measureStore, notesNamed, playStore } from '#testing/store-run.ts';
 import { sweep } from '#testing/sweep.ts';

@@ -13,7 +13,7 @@
  * picture from buckets, so the page needs no world to show any time. An action adds lines to the plan, and the run
  * resumes from the checkpoint before them.
  */
-import { LOAD_LIMITS } from '#model/load.ts';
+import { LOAD_LIMITS } from '#model/load/load.ts';
 import type { Connections, NodeId, Protocol } from '#model/protocol.ts';
 import type { NodeCode } from '#protocols/shared/kit/node/code.ts';
 import { protocolOf } from '#protocols/shared/kit/protocol.ts';

@@ -9,7 +9,7 @@ import { resolveLine } from '#kernel/plan.ts';
 import { play } from '#kernel/replay.ts';
 import { clockScheduler, clockSchedulerUntil } from '#kernel/schedule.ts';
 import type { Choice } from '#model/choice.ts';
-import type { LoadClaims } from '#model/load.ts';
+import type { LoadClaims } from '#model/load/load.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
 import { resultText } from '#model/result.ts';

@@ -2,7 +2,7 @@
  * The checks of one screen. To check something else that the page shows, add it to `Screen`, add a check here, and plant a
  * fault for it in `checks.test.ts`.
  */
-import type { Prediction } from '#model/story.ts';
+import type { Prediction } from '#model/story/story.ts';
 import { happensAfter } from '#testing/ask/denials.ts';
 import { compareConclusion } from './conclusion.ts';
 import { decisionsIn, slotOf } from './decisions.ts';

@@ -1,6 +1,6 @@
 /** Compares a conclusion with what the servers have done by its event, and with what they do afterwards. */
 import { repairsOf } from '#app/play/faults/faults.ts';
-import type { ConcludedWrite, Conclusion } from '#model/conclusion.ts';
+import type { ConcludedWrite, Conclusion } from '#model/story/conclusion.ts';
 import type { World } from '#model/world.ts';
 import type { Evidence } from './evidence.ts';
 import type { Comparison, Oracle } from './oracles/oracle.ts';

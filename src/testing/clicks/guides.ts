@@ -10,7 +10,7 @@ import { momentOf } from '#app/state.ts';
 import { isolate } from '#kernel/partitions.ts';
 import { refusal } from '#kernel/permits.ts';
 import type { Choice } from '#model/choice.ts';
-import type { Conclusion } from '#model/conclusion.ts';
+import type { Conclusion } from '#model/story/conclusion.ts';
 import { print } from '#model/text.ts';
 import { plugins } from '#protocols/index.ts';
 import raft from '#protocols/raft/index.ts';

@@ -1,7 +1,7 @@
 /** Reads a headline as a user would, and compares each of its claims with the nodes' state and the clients' history. */
 import { keyCount, valueAt, type KeyTable } from '#base/key-table.ts';
 import { items } from '#base/sequence.ts';
-import type { Conclusion } from '#model/conclusion.ts';
+import type { Conclusion } from '#model/story/conclusion.ts';
 import type { Operation } from '#model/operation.ts';
 import { print } from '#model/text.ts';
 import type { World } from '#model/world.ts';

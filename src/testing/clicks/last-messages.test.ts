@@ -13,7 +13,7 @@ import { dropsOf } from '#app/run/last-messages.ts';
 import { linkTo, openFragment } from '#app/site/address/address.ts';
 import { momentOf } from '#app/state.ts';
 import type { NodeId } from '#model/protocol.ts';
-import type { Round } from '#model/story.ts';
+import type { Round } from '#model/story/story.ts';
 import type { World } from '#model/world.ts';
 import { plugins } from '#protocols/index.ts';
 import { goTo, idleLab, settled } from '#testing/idle-lab.ts';

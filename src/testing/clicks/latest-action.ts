@@ -8,7 +8,7 @@ import { finaleAt, type Finale } from '#app/play/stepping/experiments.ts';
 import { rosterOf } from '#app/plugins/plugin-view.ts';
 import { items } from '#base/sequence.ts';
 import type { Choice } from '#model/choice.ts';
-import type { Conclusion, Statement } from '#model/conclusion.ts';
+import type { Conclusion, Statement } from '#model/story/conclusion.ts';
 import { contactsOf, isLinkOpen, runningAmong } from '#model/reach.ts';
 import { print } from '#model/text.ts';
 import type { World } from '#model/world.ts';

@@ -1,6 +1,6 @@
 /** Compares the names and counts in sentences about a ring with what its stage and grid draw. */
 import type { NodeId } from '#model/protocol.ts';
-import type { CopyState, KeyColumn, ServerRing } from '#model/server-ring.ts';
+import type { CopyState, KeyColumn, ServerRing } from '#model/panels/server-ring.ts';
 
 type Nodes = readonly NodeId[];
 type Claim = readonly [pattern: RegExp, isTrue: (ring: ServerRing, ...parts: string[]) => boolean];

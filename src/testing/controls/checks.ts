@@ -18,7 +18,7 @@ import { sharedRun } from '#app/site/address/address.ts';
 import { momentOf } from '#app/state.ts';
 import { InPlaceHost } from '#hosts/nodes/in-place-host.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
-import { mainPanelOf } from '#model/main-panel.ts';
+import { mainPanelOf } from '#model/panels/main-panel.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { ScenarioPreset } from '#model/scenario-preset.ts';
 import type { Scripted } from '#model/trace.ts';

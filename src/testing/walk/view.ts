@@ -7,7 +7,7 @@ import { finaleAt, offersRule, type Experiment } from '#app/play/stepping/experi
 import { roundAt, runWithStop } from '#app/play/stepping/round-at.ts';
 import { tellConclusion } from '#app/play/stepping/told-conclusion.ts';
 import { signature } from '#app/share/signature.ts';
-import type { Round } from '#model/story.ts';
+import type { Round } from '#model/story/story.ts';
 import { settled } from '#testing/idle-lab.ts';
 
 export interface View {

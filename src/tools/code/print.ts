@@ -10,7 +10,7 @@ import { play, replay } from '#kernel/replay.ts';
 import { clockSchedulerUntil } from '#kernel/schedule.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Millis } from '#model/protocol.ts';
-import type { Round } from '#model/story.ts';
+import type { Round } from '#model/story/story.ts';
 import type { Scenario, Trace } from '#model/trace.ts';
 import { LIMITS } from '#model/world.ts';
 import { bundleRecordedCode } from './bundle.ts';

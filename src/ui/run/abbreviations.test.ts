@@ -1,8 +1,8 @@
 /** A subject's first scenario is read by newcomers, so its sentences, stage and picture must not assume any jargon. */
 import { expect, test } from 'vitest';
 import { viewOf } from '#app/plugins/plugin-view.ts';
-import { mainPanelOf } from '#model/main-panel.ts';
-import type { Panel } from '#model/panels.ts';
+import { mainPanelOf } from '#model/panels/main-panel.ts';
+import type { Panel } from '#model/panels/panels.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { openingScenario } from '#model/scenario-preset.ts';
 import { plugins } from '#protocols/index.ts';

@@ -1,4 +1,4 @@
-import type { Round } from '#model/story.ts';
+import type { Round } from '#model/story/story.ts';
 import { useControl } from './use-controller.ts';
 
 /** The event of a guide's caption, if that is on screen in place of this round's sentence. */

@@ -2,7 +2,7 @@
 import { useStore } from 'zustand';
 import { whyOf } from '#app/play/stepping/why-state.ts';
 import type { NodeId } from '#model/protocol.ts';
-import type { CellPlace } from '#model/story.ts';
+import type { CellPlace } from '#model/story/story.ts';
 import { useLab } from '#ui/shared/use-lab.ts';
 
 /** Returns a function that gives a cell of this node its `data-explained` attribute. */

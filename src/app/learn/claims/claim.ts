@@ -1,6 +1,6 @@
 /** A common myth about distributed systems, and the runs that disprove it. Its text is in `strings/`. */
 import type { ExampleId } from '#app/tool-pages/placement/examples.ts';
-import type { Goal } from '#model/guide.ts';
+import type { Goal } from '#model/story/guide.ts';
 import type { Scenario } from '#model/trace.ts';
 
 /** A scenario defined only for a myth. Every message takes 10 ms. */

@@ -1,5 +1,5 @@
 /** Builds the run in which a wrong answer would have been right. */
-import type { Guide } from '#model/guide.ts';
+import type { Guide } from '#model/story/guide.ts';
 import type { Scenario } from '#model/trace.ts';
 import { varied } from '#app/learn/guide/variation.ts';
 import type { PreparedLesson } from './prepare.ts';

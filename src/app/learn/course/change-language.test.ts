@@ -10,7 +10,7 @@ import { VIOLATIONS } from '#app/tool-pages/rule-lab/violations.ts';
 import { watchViolation } from '#app/tool-pages/rule-lab/watch.ts';
 import { provideTranslations } from '#app/screen/languages.ts';
 import { InPlaceHost } from '#hosts/nodes/in-place-host.ts';
-import type { Guide } from '#model/guide.ts';
+import type { Guide } from '#model/story/guide.ts';
 import type { Language } from '#model/language.ts';
 import { plugins } from '#protocols/index.ts';
 import raft from '#protocols/raft/index.ts';

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { countWords, isUnspaced } from '#base/prose.ts';
 import { runToEnd } from '#base/run-to-end.ts';
-import type { Guide, Question } from '#model/guide.ts';
+import type { Guide, Question } from '#model/story/guide.ts';
 import { LANGUAGES } from '#testing/languages.ts';
 import type { Scenario, Trace } from '#model/trace.ts';
 import { plugins } from '#protocols/index.ts';

@@ -1,6 +1,6 @@
 /** The lessons in order, and the run that each one uses. Their ids appear in links and in stored progress. */
-import type { GuideTexts } from '#model/guide-script.ts';
-import type { Variation } from '#model/guide.ts';
+import type { GuideTexts } from '#model/story/guide-script.ts';
+import type { Variation } from '#model/story/guide.ts';
 import type { Millis } from '#model/protocol.ts';
 import type { Scenario } from '#model/trace.ts';
 

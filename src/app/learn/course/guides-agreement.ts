@@ -1,5 +1,5 @@
 /** The questions, stops and tasks of the lessons on Paxos, ZAB and atomic commit. */
-import type { GuideScripts } from '#model/guide-script.ts';
+import type { GuideScripts } from '#model/story/guide-script.ts';
 import type { agreementTexts } from './strings/en-guides-agreement.ts';
 
 export const agreementScripts: GuideScripts<typeof agreementTexts> = {

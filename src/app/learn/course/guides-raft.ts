@@ -1,5 +1,5 @@
 /** The questions, stops and tasks of the lessons on Raft's elections and its log. */
-import type { GuideScripts } from '#model/guide-script.ts';
+import type { GuideScripts } from '#model/story/guide-script.ts';
 import type { raftTexts } from './strings/en-guides-raft.ts';
 
 type Scripts = GuideScripts<typeof raftTexts>;

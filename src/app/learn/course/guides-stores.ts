@@ -1,5 +1,5 @@
 /** The questions, stops and tasks of the lessons on quorums, reads, conflicts and locks. */
-import type { GuideScripts } from '#model/guide-script.ts';
+import type { GuideScripts } from '#model/story/guide-script.ts';
 import type { storeTexts } from './strings/en-guides-stores.ts';
 
 const QUORUMS = 'set readQuorum 2; set writeQuorum 2';

@@ -1,6 +1,6 @@
 /** The guides of the lessons. Their texts are in `strings/en-guides-*.ts`. */
-import { assembleGuide, type GuideScript } from '#model/guide-script.ts';
-import type { Guide } from '#model/guide.ts';
+import { assembleGuide, type GuideScript } from '#model/story/guide-script.ts';
+import type { Guide } from '#model/story/guide.ts';
 import type { Language } from '#model/language.ts';
 import type { Lesson, LessonGuideTexts, LessonId } from './course.ts';
 import { agreementScripts } from './guides-agreement.ts';

@@ -1,5 +1,5 @@
 /** The guide player for lessons. It waits for the user to begin, and records progress. */
-import type { Guide } from '#model/guide.ts';
+import type { Guide } from '#model/story/guide.ts';
 import { shownAtTask } from '#app/learn/guide/guide-display.ts';
 import { GuidePlayer } from '#app/learn/guide/guide-player.ts';
 import type { GuideOptions, GuideState } from '#app/learn/guide/guide-state.ts';

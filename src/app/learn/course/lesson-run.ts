@@ -1,6 +1,6 @@
 /** Checks how a run from a link relates to a lesson. */
 import { runToEnd } from '#base/run-to-end.ts';
-import type { Task } from '#model/guide.ts';
+import type { Task } from '#model/story/guide.ts';
 import type { Scenario } from '#model/trace.ts';
 import type { Branch } from '#app/run/branch.ts';
 import { asOfFormatOf } from '#app/share/format.ts';

@@ -1,7 +1,7 @@
 /** Turns the statistics of the placement lesson into the pictures that the run screen has for a ring. */
 import type { Language } from '#model/language.ts';
-import type { RingArc, RingKey } from '#model/panels.ts';
-import type { KeyRow, RingChange } from '#model/server-ring.ts';
+import type { RingArc, RingKey } from '#model/panels/panels.ts';
+import type { KeyRow, RingChange } from '#model/panels/server-ring.ts';
 import { rosterOf } from '#placement/lab/plan.ts';
 import type { Answer, PlacementStats } from '#placement/lab/stats.ts';
 import { LESSON_KEYS, LESSON_PLAN } from './placement-lesson.ts';

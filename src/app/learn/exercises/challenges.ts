@@ -1,6 +1,6 @@
 /** The challenges, from easy to hard. Their ids appear in links and in stored progress. Their text is in `strings/`. */
 import type { ScenarioParts } from '#app/share/scenario.ts';
-import type { Goal } from '#model/guide.ts';
+import type { Goal } from '#model/story/guide.ts';
 import type { Millis } from '#model/protocol.ts';
 
 interface ChallengeSpec {

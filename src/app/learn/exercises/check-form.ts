@@ -3,7 +3,7 @@ import type { Branch } from '#app/run/branch.ts';
 import { reachedAt } from '#checks/goals/evaluate.ts';
 import { actionsBetween } from '#checks/goals/checked-run.ts';
 import { checkGoal } from '#checks/goals/syntax/names.ts';
-import type { Goal } from '#model/guide.ts';
+import type { Goal } from '#model/story/guide.ts';
 import { sentence, TextError, type Sentence } from '#model/sentence.ts';
 import {
   lastSeq,

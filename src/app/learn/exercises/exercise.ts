@@ -8,7 +8,7 @@
 import { cutAfter, type Branch } from '#app/run/branch.ts';
 import { cachedPerObject } from '#base/maps.ts';
 import { reachedAt } from '#checks/goals/evaluate.ts';
-import type { Goal } from '#model/guide.ts';
+import type { Goal } from '#model/story/guide.ts';
 import type { Millis } from '#model/protocol.ts';
 import { traceUntil, type Trace } from '#model/trace.ts';
 import { LIMITS } from '#model/world.ts';

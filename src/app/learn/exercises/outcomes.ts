@@ -4,7 +4,7 @@ import { notesOf } from '#app/learn/guide/plain-moments.ts';
 import type { Branch } from '#app/run/branch.ts';
 import { items } from '#base/sequence.ts';
 import { reachedAt } from '#checks/goals/evaluate.ts';
-import type { Goal } from '#model/guide.ts';
+import type { Goal } from '#model/story/guide.ts';
 import type { Language } from '#model/language.ts';
 import type { Plain } from '#model/protocol.ts';
 import { commandText } from '#model/strings/en-phrases.ts';

@@ -7,7 +7,7 @@ import { networkRepairsIn } from '#app/run/user-actions.ts';
 import { momentOf, type RunState } from '#app/state.ts';
 import { linksBetween } from '#kernel/partitions.ts';
 import { CATEGORY, type Choice } from '#model/choice.ts';
-import type { Task } from '#model/guide.ts';
+import type { Task } from '#model/story/guide.ts';
 import { FIXED_LANGUAGE } from '#model/language.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { parse, print } from '#model/text.ts';

@@ -1,6 +1,6 @@
 /** The state of a guide player and its basic operations: looking ahead and showing a caption. */
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import type { Guide, Stop, Task } from '#model/guide.ts';
+import type { Guide, Stop, Task } from '#model/story/guide.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { print } from '#model/text.ts';
 import type { Scripted } from '#model/trace.ts';

@@ -1,5 +1,5 @@
 /** Computes what a guide shows at a stop, at a task and at its end, from the run and the guide's progress. */
-import type { Guide } from '#model/guide.ts';
+import type { Guide } from '#model/story/guide.ts';
 import type { RunState } from '#app/state.ts';
 import { EMPTY_DISPLAY, type Progress, type GuideDisplay } from './guide-state.ts';
 import type { Arrival } from './look-ahead.ts';

@@ -1,7 +1,7 @@
 /** Checks every guide against its run: each caption appears, in order, at the event that it describes. */
 import { expect, test } from 'vitest';
 import type { ProtocolPlugin } from '#model/plugin.ts';
-import type { Guide } from '#model/guide.ts';
+import type { Guide } from '#model/story/guide.ts';
 import { plugins } from '#protocols/index.ts';
 import { transcribe } from '#testing/guide-transcript.ts';
 import { pageNames } from '#ui/root/routes.ts';

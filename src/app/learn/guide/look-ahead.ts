@@ -1,7 +1,7 @@
 /** Simulates a copy of the run to find when a guide's next stops occur. */
 import { goalTest, type GoalTest } from '#checks/goals/goals.ts';
 import { simulate } from '#app/run/simulate.ts';
-import type { Option, Question, Stop } from '#model/guide.ts';
+import type { Option, Question, Stop } from '#model/story/guide.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
 import { cutAfter, extend, type Branch } from '#app/run/branch.ts';
 

@@ -1,5 +1,5 @@
 /** Resolves `leader`, `down` and `alone` to node names and inserts them into captions. */
-import type { Guide, ActionTarget } from '#model/guide.ts';
+import type { Guide, ActionTarget } from '#model/story/guide.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { linkId } from '#model/world.ts';
 import type { GuideDisplay } from './guide-state.ts';

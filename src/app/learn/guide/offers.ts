@@ -1,6 +1,6 @@
 /** The actions that a task offers at the moment on screen, and when it counts as done. */
 import { refusal } from '#kernel/permits.ts';
-import type { Action, Task } from '#model/guide.ts';
+import type { Action, Task } from '#model/story/guide.ts';
 import { parse } from '#model/text.ts';
 import { momentOf, type RunState } from '#app/state.ts';
 import type { OfferedAction, Progress } from './guide-state.ts';

@@ -2,7 +2,7 @@
 import { countWords, firstSentence } from '#base/prose.ts';
 import { goalTest } from '#checks/goals/goals.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
-import type { Goal } from '#model/guide.ts';
+import type { Goal } from '#model/story/guide.ts';
 import type { Language } from '#model/language.ts';
 import type { RuleId, Params } from '#model/protocol.ts';
 import { print } from '#model/text.ts';

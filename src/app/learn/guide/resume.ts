@@ -1,5 +1,5 @@
 /** Rebuilds the history of a guide from a saved position, so that it can continue or go back. */
-import type { Guide } from '#model/guide.ts';
+import type { Guide } from '#model/story/guide.ts';
 import type { Millis } from '#model/protocol.ts';
 import type { Scenario, Trace } from '#model/trace.ts';
 import type { RunState } from '#app/state.ts';

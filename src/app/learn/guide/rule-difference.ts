@@ -2,7 +2,7 @@
 import { firstSentence } from '#base/prose.ts';
 import { timerText } from '#model/protocol-strings.ts';
 import type { Language } from '#model/language.ts';
-import type { Field } from '#model/panels.ts';
+import type { Field } from '#model/panels/panels.ts';
 import type { Effect } from '#model/protocol.ts';
 import type { Moment } from '#model/world.ts';
 import type { Branch } from '#app/run/branch.ts';

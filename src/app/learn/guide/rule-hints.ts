@@ -1,5 +1,5 @@
 import { rulesOffStrings } from '#app/narration/rules/strings/en.ts';
-import type { Guide, Task } from '#model/guide.ts';
+import type { Guide, Task } from '#model/story/guide.ts';
 import type { Language } from '#model/language.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 

@@ -5,7 +5,7 @@ import { clockScheduler } from '#kernel/schedule.ts';
 import { nodesOf } from '#model/choice-nodes.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { ScenarioPreset } from '#model/scenario-preset.ts';
-import type { Guide, Question, Stop, Task } from '#model/guide.ts';
+import type { Guide, Question, Stop, Task } from '#model/story/guide.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
 import { parse } from '#model/text.ts';
 import type { Trace } from '#model/trace.ts';

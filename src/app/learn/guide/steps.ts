@@ -1,5 +1,5 @@
 /** The captions of a guide as one sequence, for Back and for the strip. */
-import type { Guide } from '#model/guide.ts';
+import type { Guide } from '#model/story/guide.ts';
 import type { Progress } from './guide-state.ts';
 
 /** Orders the captions of a guide. 0 is before the first one. */

@@ -1,5 +1,5 @@
 /** Translates the captions that a guide has already shown, by finding them in the guide. */
-import type { Guide } from '#model/guide.ts';
+import type { Guide } from '#model/story/guide.ts';
 import type { GuideDisplay } from './guide-state.ts';
 
 /** Converts a text of one guide, with its placeholders filled in, to the same text of the other guide. */

@@ -1,6 +1,6 @@
-/** Applies a `Variation` (see `model/guide.ts`) to a scenario. */
+/** Applies a `Variation` (see `model/story/guide.ts`) to a scenario. */
 import { assert } from '#base/assert.ts';
-import type { Variation } from '#model/guide.ts';
+import type { Variation } from '#model/story/guide.ts';
 import type { Plain } from '#model/protocol.ts';
 import { parsePlan, print } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';

@@ -1,7 +1,7 @@
 /** Starts the guide for a newly opened run, using the written one if it exists and generating one otherwise. */
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { ScenarioPreset } from '#model/scenario-preset.ts';
-import type { Guide } from '#model/guide.ts';
+import type { Guide } from '#model/story/guide.ts';
 import type { Language } from '#model/language.ts';
 import type { Lab } from '#app/lab.ts';
 import { followLanguage } from './language.ts';

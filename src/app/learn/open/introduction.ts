@@ -4,7 +4,7 @@ import { controllerOf } from '#app/play/stepping/controller.ts';
 import { playRounds } from '#app/play/stepping/play-rounds.ts';
 import { CLOSED } from '#app/screen/drawers.ts';
 import { rememberUnfinishedVisit, rememberVisit } from '#app/screen/visit.ts';
-import { INTRODUCTION, type Guide } from '#model/guide.ts';
+import { INTRODUCTION, type Guide } from '#model/story/guide.ts';
 import type { Language } from '#model/language.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { openingScenario } from '#model/scenario-preset.ts';

@@ -5,7 +5,7 @@ import { joinSentences } from '#base/prose.ts';
 import { Rng } from '#base/rng.ts';
 import type { Choice } from '#model/choice.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
-import type { Goal, Guide } from '#model/guide.ts';
+import type { Goal, Guide } from '#model/story/guide.ts';
 import type { Language } from '#model/language.ts';
 import type { Millis } from '#model/protocol.ts';
 import { print } from '#model/text.ts';

@@ -2,7 +2,7 @@
 import type { Branch } from '#app/run/branch.ts';
 import { firstEvent } from '#app/run/first-event.ts';
 import { CATEGORY } from '#model/choice.ts';
-import type { Goal, Question } from '#model/guide.ts';
+import type { Goal, Question } from '#model/story/guide.ts';
 import type { Language } from '#model/language.ts';
 
 export type QuestionKind = 'leader' | 'vote' | 'committed' | 'answer' | 'fate' | 'law' | 'pick' | 'route';

@@ -5,7 +5,7 @@ import { inSlices } from '#hosts/event-loop.ts';
 import { lead } from '#app/learn/open/guide.ts';
 import type { Lab } from '#app/lab.ts';
 import { controllerOf } from '#app/play/stepping/controller.ts';
-import type { Guide } from '#model/guide.ts';
+import type { Guide } from '#model/story/guide.ts';
 import type { Language } from '#model/language.ts';
 import type { PluginSource } from '#model/plugin.ts';
 import { drawQuestion, endOf, type DrawnQuestion } from './draw.ts';

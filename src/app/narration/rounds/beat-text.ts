@@ -6,7 +6,7 @@ import { countWords, joinSentences } from '#base/prose.ts';
 import type { Params } from '#model/protocol.ts';
 import { reaches } from '#model/reach.ts';
 import { mentionedAmong } from '#model/roster.ts';
-import type { Group, Quorum, Round, Tally } from '#model/story.ts';
+import type { Group, Quorum, Round, Tally } from '#model/story/story.ts';
 import { isReply, isStep, RANK, type Beat } from './beats.ts';
 import { reasonSentence, titleSentence } from './common-lines.ts';
 import type { Voice } from './voice.ts';

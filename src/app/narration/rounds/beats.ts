@@ -3,7 +3,7 @@ import { viewOf } from '#app/plugins/plugin-view.ts';
 import type { History } from '#checks/history.ts';
 import type { CheckState } from '#checks/properties.ts';
 import type { NodeId, OpId, Params } from '#model/protocol.ts';
-import type { Line, Reply, Scene, RoundTable, Weight } from '#model/story.ts';
+import type { Line, Reply, Scene, RoundTable, Weight } from '#model/story/story.ts';
 import type { Moment, World } from '#model/world.ts';
 import { CLIENT_SENDS, nameOfCause, replyLine, requestLine, withStaleness } from './common-lines.ts';
 import { fallbackLine, type ChosenLine } from './fallback.ts';

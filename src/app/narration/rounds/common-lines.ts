@@ -6,7 +6,7 @@ import type { History } from '#checks/history.ts';
 import { timerText } from '#model/protocol-strings.ts';
 import type { NodeId, Params } from '#model/protocol.ts';
 import { reaches } from '#model/reach.ts';
-import type { Line, Reply, Scene } from '#model/story.ts';
+import type { Line, Reply, Scene } from '#model/story/story.ts';
 import { isMadeUp } from './made-up-value.ts';
 import type { Voice } from './voice.ts';
 

@@ -4,7 +4,7 @@
  * @module-tag slow
  */
 import { describe, expect, test } from 'vitest';
-import type { Round } from '#model/story.ts';
+import type { Round } from '#model/story/story.ts';
 import { plugins } from '#protocols/index.ts';
 import { commandLine } from '#testing/command-line.ts';
 

@@ -6,7 +6,7 @@ import { offeredTimers, previewTimer } from '#app/run/timers.ts';
 import { countWords, firstSentence, joinSentences } from '#base/prose.ts';
 import type { NodeId } from '#model/protocol.ts';
 import type { Counter } from '#model/stage-view.ts';
-import type { Scene, Tally } from '#model/story.ts';
+import type { Scene, Tally } from '#model/story/story.ts';
 import type { World } from '#model/world.ts';
 import { explainStep, keepsState, tellChoice } from './action-text.ts';
 import type { Wording } from './beat-text.ts';

@@ -17,7 +17,7 @@ import type { ActionKind } from '#model/actions.ts';
 import type { Choice } from '#model/choice.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
-import type { Round } from '#model/story.ts';
+import type { Round } from '#model/story/story.ts';
 import { parse, print } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';
 import type { World } from '#model/world.ts';

@@ -2,7 +2,7 @@
 import { viewOf } from '#app/plugins/plugin-view.ts';
 import type { Fact, NodeId, Params } from '#model/protocol.ts';
 import { resultText } from '#model/result.ts';
-import type { Line, Scene, Weight } from '#model/story.ts';
+import type { Line, Scene, Weight } from '#model/story/story.ts';
 import type { MessageView } from '#model/view.ts';
 import { CLIENT_SENDS, nameOfCause, requestLine } from './common-lines.ts';
 import type { Traffic } from './strings/en.ts';

@@ -1,7 +1,7 @@
 /** Every scenario of the core subjects has a main event, which a sentence tells. */
 import { describe, expect, test } from 'vitest';
 import type { ProtocolPlugin } from '#model/plugin.ts';
-import type { Round } from '#model/story.ts';
+import type { Round } from '#model/story/story.ts';
 import { plugins } from '#protocols/index.ts';
 import { presetOf } from '#testing/scenario-run.ts';
 import { tellScenario } from '#testing/story.ts';

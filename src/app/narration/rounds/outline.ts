@@ -6,7 +6,7 @@ import { unknownSettings } from '#app/share/format.ts';
 import { findDifference } from '#app/share/scenario-difference.ts';
 import { goalTest, type GoalTest } from '#checks/goals/goals.ts';
 import { versionsOf, type ScenarioPreset } from '#model/scenario-preset.ts';
-import type { Chapter, Round } from '#model/story.ts';
+import type { Chapter, Round } from '#model/story/story.ts';
 import type { Scenario } from '#model/trace.ts';
 import type { Voice } from './voice.ts';
 

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { presetNamed } from '#model/scenario-preset.ts';
-import type { Round } from '#model/story.ts';
+import type { Round } from '#model/story/story.ts';
 import { parsePlan } from '#model/text.ts';
 import { DEFAULT_NETWORK, type Scenario } from '#model/trace.ts';
 import multiPaxos from '#protocols/multi-paxos/index.ts';

@@ -3,7 +3,7 @@ import { joinSentences } from '#base/prose.ts';
 import type { CheckState } from '#checks/properties.ts';
 import { clientsIn } from '#model/clients.ts';
 import { contactsOf, runningAmong } from '#model/reach.ts';
-import type { Prediction } from '#model/story.ts';
+import type { Prediction } from '#model/story/story.ts';
 import type { World } from '#model/world.ts';
 import type { Voice } from './voice.ts';
 

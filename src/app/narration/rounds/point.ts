@@ -3,7 +3,7 @@ import type { Branch } from '#app/run/branch.ts';
 import { findDifference } from '#app/share/scenario-difference.ts';
 import type { Millis } from '#model/protocol.ts';
 import { openingScenario, versionsOf } from '#model/scenario-preset.ts';
-import type { Round } from '#model/story.ts';
+import type { Round } from '#model/story/story.ts';
 import type { Voice } from './voice.ts';
 
 export interface Point {

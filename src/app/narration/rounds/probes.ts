@@ -1,5 +1,5 @@
 /** A probe is a read with which traffic looks for a working server, or for the version that it is about to replace. */
-import { keyValueAccesses } from '#model/accesses.ts';
+import { keyValueAccesses } from '#model/story/accesses.ts';
 import { isTrafficRequest } from '#model/clients.ts';
 import type { OpId } from '#model/protocol.ts';
 import type { Moment } from '#model/world.ts';

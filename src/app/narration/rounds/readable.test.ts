@@ -6,10 +6,10 @@ import { cutAfter, extend } from '#app/run/branch.ts';
 import { countWords } from '#base/prose.ts';
 import { apply } from '#kernel/kernel.ts';
 import type { Choice } from '#model/choice.ts';
-import type { Conclusion } from '#model/conclusion.ts';
+import type { Conclusion } from '#model/story/conclusion.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { openingScenario } from '#model/scenario-preset.ts';
-import type { Round } from '#model/story.ts';
+import type { Round } from '#model/story/story.ts';
 import { plugins } from '#protocols/index.ts';
 import { act, heal, openStory, type Leg } from '#testing/clicks/visit.ts';
 

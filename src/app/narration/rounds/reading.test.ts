@@ -8,7 +8,7 @@ import { extend } from '#app/run/branch.ts';
 import { apply } from '#kernel/kernel.ts';
 import * as library from '#library/index.ts';
 import type { Step } from '#model/protocol.ts';
-import type { Round } from '#model/story.ts';
+import type { Round } from '#model/story/story.ts';
 import { parse, parsePlan } from '#model/text.ts';
 import { LIMITS } from '#model/world.ts';
 import { plugins } from '#protocols/index.ts';

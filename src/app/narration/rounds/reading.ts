@@ -11,7 +11,7 @@ import { leaderOf } from '#kernel/plan.ts';
 import { clockScheduler, type Next } from '#kernel/schedule.ts';
 import { isSendingTraffic } from '#model/clients.ts';
 import type { Millis } from '#model/protocol.ts';
-import type { Ending, Round } from '#model/story.ts';
+import type { Ending, Round } from '#model/story/story.ts';
 import type { Scenario } from '#model/trace.ts';
 import { isBufferOverflow, isOverLimit, LIMITS, type Moment, type World } from '#model/world.ts';
 import { tellChoice } from './action-text.ts';

@@ -1,6 +1,6 @@
 /** Says what a restarted server keeps, what it has lost or forgotten, and what it does next. */
 import { diskAtRestart } from '#kernel/disks.ts';
-import type { Recovery } from '#model/story.ts';
+import type { Recovery } from '#model/story/story.ts';
 import type { Moment, World } from '#model/world.ts';
 import type { ToldRecovery } from './strings/en-faults.ts';
 import type { Voice } from './voice.ts';

@@ -3,11 +3,11 @@ import { extend, firstBranch, isAttached, type Branch } from '#app/run/branch.ts
 import { joinSentences } from '#base/prose.ts';
 import { play } from '#kernel/replay.ts';
 import { clockScheduler, scriptScheduler } from '#kernel/schedule.ts';
-import type { Conclusion } from '#model/conclusion.ts';
+import type { Conclusion } from '#model/story/conclusion.ts';
 import type { Language } from '#model/language.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Millis } from '#model/protocol.ts';
-import type { Ending, Round, TurningPoint, WithoutRule } from '#model/story.ts';
+import type { Ending, Round, TurningPoint, WithoutRule } from '#model/story/story.ts';
 import type { Trace } from '#model/trace.ts';
 import { loadConclusions, type Conclusions } from './conclusion/conclude.ts';
 import { Reading } from './reading.ts';

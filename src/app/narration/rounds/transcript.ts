@@ -1,7 +1,7 @@
 /** A told run as plain text, with one line per round. */
 import { alignRight, displayWidth } from '#base/display-width.ts';
 import type { Language } from '#model/language.ts';
-import type { Quorum } from '#model/story.ts';
+import type { Quorum } from '#model/story/story.ts';
 import { storyStrings } from './strings/en.ts';
 import type { ToldRun } from './tell-run.ts';
 

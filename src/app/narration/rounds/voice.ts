@@ -1,12 +1,12 @@
 /** Everything that is needed to tell one run in one language. */
 import { isBuiltIn } from '#app/plugins/notation.ts';
 import { StaleReads } from '#checks/stale-reads.ts';
-import { keyValueAccesses } from '#model/accesses.ts';
+import { keyValueAccesses } from '#model/story/accesses.ts';
 import type { Language } from '#model/language.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { SettingNames } from '#model/setting-names.ts';
 import type { StageView } from '#model/stage-view.ts';
-import type { RoundTable } from '#model/story.ts';
+import type { RoundTable } from '#model/story/story.ts';
 import type { Scenario } from '#model/trace.ts';
 import { storyStrings, type StoryStrings } from './strings/en.ts';
 

@@ -1,7 +1,7 @@
 /** Finds the rules that are off in a run that came to no harm, which a reader might then think unnecessary. */
 import type { Branch } from '#app/run/branch.ts';
 import { findDifference } from '#app/share/scenario-difference.ts';
-import type { Conclusion } from '#model/conclusion.ts';
+import type { Conclusion } from '#model/story/conclusion.ts';
 import type { Language } from '#model/language.ts';
 import type { RuleId } from '#model/protocol.ts';
 import { rulesOff, type RuleOff } from './rules-off.ts';

@@ -1,13 +1,13 @@
 /** Gathers the facts for the headline of a measured run, for the page, the command line and the library. */
 import { propertyTitle } from '#app/plugins/property-strings.ts';
 import type { Language } from '#model/language.ts';
-import type { LoadHeadline, WrongCount } from '#model/load-headline.ts';
-import { BUCKET_MS, type Bucket, type LoadSummary, type Report, type WrongAnswers } from '#model/load.ts';
-import { NO_OUTAGES, type Outage } from '#model/outage.ts';
+import type { LoadHeadline, WrongCount } from '#model/load/load-headline.ts';
+import { BUCKET_MS, type Bucket, type LoadSummary, type Report, type WrongAnswers } from '#model/load/load.ts';
+import { NO_OUTAGES, type Outage } from '#model/load/outage.ts';
 import { pluginFor, type ProtocolPlugin } from '#model/plugin.ts';
 import { sentenceIn } from '#model/sentence.ts';
 import { SETTING_KEYS } from '#model/setting-names.ts';
-import { stuckRequests } from '#model/stuck-requests.ts';
+import { stuckRequests } from '#model/load/stuck-requests.ts';
 import type { Scenario } from '#model/trace.ts';
 import { conditionText, describeOutcome } from './outcome.ts';
 

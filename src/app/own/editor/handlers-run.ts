@@ -2,7 +2,7 @@
 import type { Branch } from '#app/run/branch.ts';
 import { RANK } from '#app/narration/rounds/beats.ts';
 import { beatsOfRounds } from '#app/narration/rounds/narrator.ts';
-import type { Round } from '#model/story.ts';
+import type { Round } from '#model/story/story.ts';
 import type { Moment } from '#model/world.ts';
 
 /** The handler follows from the step's input, because a step that crashes leaves no note. */

@@ -13,7 +13,7 @@ import { FIXED_LANGUAGE } from '#model/language.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { NodeId } from '#model/protocol.ts';
 import type { Phrase, Question } from '#model/question.ts';
-import type { Round } from '#model/story.ts';
+import type { Round } from '#model/story/story.ts';
 import { traceUntil, type Trace } from '#model/trace.ts';
 import { Inquiry, reasonsOf } from './inquiry.ts';
 import type { AskPhrase } from './strings/en.ts';

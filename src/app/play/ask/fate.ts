@@ -1,5 +1,5 @@
 /** What a picture adds to a cell whose own server does not know its outcome. */
-import type { LogCell, MatrixCell } from '#model/panels.ts';
+import type { LogCell, MatrixCell } from '#model/panels/panels.ts';
 import type { Inquiry } from './inquiry.ts';
 
 /** `safe`: it cannot be lost, and may already be committed elsewhere. `open`: it is not committed anywhere. */

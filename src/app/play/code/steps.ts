@@ -4,7 +4,7 @@ import type { Voice } from '#app/narration/rounds/voice.ts';
 import { beatsIn } from '#app/play/stepping/round-at.ts';
 import { explainedBeats, mainNoteOf } from '#app/play/stepping/why.ts';
 import type { Params } from '#model/protocol.ts';
-import type { Round } from '#model/story.ts';
+import type { Round } from '#model/story/story.ts';
 import type { Moment, World } from '#model/world.ts';
 
 export interface ShownStep {

@@ -5,7 +5,7 @@
 import { readingOf } from '#app/narration/rounds/stops.ts';
 import { propertyTitle } from '#app/plugins/property-strings.ts';
 import { hasChangedTime } from '#model/changed-settings.ts';
-import type { Conclusion } from '#model/conclusion.ts';
+import type { Conclusion } from '#model/story/conclusion.ts';
 import type { Language } from '#model/language.ts';
 import { findMismatches, type Mismatch } from './mismatches.ts';
 import { mapPair, type Pair } from './pair.ts';

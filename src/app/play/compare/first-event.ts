@@ -6,7 +6,7 @@ import { notesOf } from '#app/learn/guide/plain-moments.ts';
 import { propertyTitle } from '#app/plugins/property-strings.ts';
 import { timerText } from '#model/protocol-strings.ts';
 import { FIXED_LANGUAGE, type Language } from '#model/language.ts';
-import type { Field } from '#model/panels.ts';
+import type { Field } from '#model/panels/panels.ts';
 import { isSameChoice } from '#app/play/repeat/counterpart.ts';
 import { mapPair, otherSide, type Pair } from './pair.ts';
 import { violatedAt } from './summary.ts';

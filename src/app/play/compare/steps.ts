@@ -12,7 +12,7 @@ import { hasWorkload } from '#model/clients.ts';
 import { serverOf, serversAsked, type Operation } from '#model/operation.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
 import { resultText } from '#model/result.ts';
-import type { Round } from '#model/story.ts';
+import type { Round } from '#model/story/story.ts';
 import type { Moment } from '#model/world.ts';
 import { resultValue } from './meanings.ts';
 import { canLead, firstElectionIn } from './mismatches.ts';

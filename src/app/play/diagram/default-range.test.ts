@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Round } from '#model/story.ts';
+import type { Round } from '#model/story/story.ts';
 import twoPhase from '#protocols/two-phase/index.ts';
 import { playedBranch } from '#testing/played-branch.ts';
 import { defaultRange } from './default-range.ts';

@@ -1,6 +1,6 @@
 /** The rounds that a figure or an animation covers unless the user chooses others. */
 import { CATEGORY, type Choice } from '#model/choice.ts';
-import type { Round } from '#model/story.ts';
+import type { Round } from '#model/story/story.ts';
 import type { DiagramSource, RoundRange } from './source.ts';
 
 /** A run of up to this many rounds is drawn whole. */

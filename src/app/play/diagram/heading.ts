@@ -2,7 +2,7 @@
 import type { Branch } from '#app/run/branch.ts';
 import { findDifference } from '#app/share/scenario-difference.ts';
 import { joinSentences } from '#base/prose.ts';
-import type { Conclusion } from '#model/conclusion.ts';
+import type { Conclusion } from '#model/story/conclusion.ts';
 import type { Language } from '#model/language.ts';
 import { versionsOf } from '#model/scenario-preset.ts';
 

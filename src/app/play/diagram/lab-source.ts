@@ -7,7 +7,7 @@ import { foldingOf } from '#app/play/stepping/folding.ts';
 import { foldedRoundAt } from '#app/play/stepping/presses.ts';
 import { roundAt, runWithStop } from '#app/play/stepping/round-at.ts';
 import type { StageView } from '#model/stage-view.ts';
-import type { Round } from '#model/story.ts';
+import type { Round } from '#model/story/story.ts';
 import { loadStageView, type DiagramSource } from './source.ts';
 
 /** The run up to the event on screen, or null if no round has ended by then. */

@@ -11,7 +11,7 @@ import { isolate } from '#kernel/partitions.ts';
 import type { Choice } from '#model/choice.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { openingScenario } from '#model/scenario-preset.ts';
-import type { Round } from '#model/story.ts';
+import type { Round } from '#model/story/story.ts';
 import { parsePlan } from '#model/text.ts';
 import paxos from '#protocols/paxos/index.ts';
 import raft from '#protocols/raft/index.ts';

@@ -6,7 +6,7 @@ import { readableStage } from '#app/plugins/notation.ts';
 import type { Branch } from '#app/run/branch.ts';
 import type { Language } from '#model/language.ts';
 import type { StageView } from '#model/stage-view.ts';
-import type { Round } from '#model/story.ts';
+import type { Round } from '#model/story/story.ts';
 
 export interface DiagramSource {
   readonly branch: Branch;

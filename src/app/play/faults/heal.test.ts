@@ -6,7 +6,7 @@ import { startsOfActions } from '#app/run/user-actions.ts';
 import { momentOf } from '#app/state.ts';
 import { CATEGORY, type Choice } from '#model/choice.ts';
 import { openingScenario } from '#model/scenario-preset.ts';
-import type { Round } from '#model/story.ts';
+import type { Round } from '#model/story/story.ts';
 import { parse, print } from '#model/text.ts';
 import type { Network, World } from '#model/world.ts';
 import raft from '#protocols/raft/index.ts';

@@ -10,7 +10,7 @@ import { playOn } from '#app/run/simulate.ts';
 import { parseWhere } from '#app/share/remark-lines.ts';
 import { cachedPerObject } from '#base/maps.ts';
 import { FIXED_LANGUAGE } from '#model/language.ts';
-import type { Round } from '#model/story.ts';
+import type { Round } from '#model/story/story.ts';
 
 /** A run that has more rounds than this after an event counts as endless, as it is under traffic. */
 const MAX_ROUNDS = 300;

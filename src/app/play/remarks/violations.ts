@@ -4,7 +4,7 @@ import type { Place } from '#app/play/handout.ts';
 import { guaranteeOf, type Branch } from '#app/run/branch.ts';
 import { replayInSlices } from '#app/run/replay-in-slices.ts';
 import { FIXED_LANGUAGE } from '#model/language.ts';
-import type { Round } from '#model/story.ts';
+import type { Round } from '#model/story/story.ts';
 import type { Trace } from '#model/trace.ts';
 import { placeAt, rankOf, roundsAfter } from './places.ts';
 

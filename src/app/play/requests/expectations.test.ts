@@ -8,7 +8,7 @@ import type { Lab } from '#app/lab.ts';
 import { readingOf } from '#app/narration/rounds/stops.ts';
 import { rosterOf } from '#app/plugins/plugin-view.ts';
 import { momentOf } from '#app/state.ts';
-import { keyValueAccesses } from '#model/accesses.ts';
+import { keyValueAccesses } from '#model/story/accesses.ts';
 import type { Choice, ChoiceOf } from '#model/choice.ts';
 import { heldFor } from '#model/detours.ts';
 import type { NodeId } from '#model/protocol.ts';

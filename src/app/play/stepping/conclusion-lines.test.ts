@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Conclusion } from '#model/conclusion.ts';
+import type { Conclusion } from '#model/story/conclusion.ts';
 import { chooseLines } from './conclusion-lines.ts';
 
 const fact = (text: string, more = {}): Conclusion['facts'][number] => ({ rank: 'state', text, ...more });

@@ -1,5 +1,5 @@
 /** Chooses the lines under a conclusion's headline. The rest goes under Why?. */
-import type { Conclusion } from '#model/conclusion.ts';
+import type { Conclusion } from '#model/story/conclusion.ts';
 
 type Fact = Conclusion['facts'][number];
 

@@ -9,7 +9,7 @@ import { cutAfter, type Branch } from '#app/run/branch.ts';
 import { startsOfActions } from '#app/run/user-actions.ts';
 import { cachedPerObject } from '#base/maps.ts';
 import { joinSentences } from '#base/prose.ts';
-import type { Ending, Round } from '#model/story.ts';
+import type { Ending, Round } from '#model/story/story.ts';
 import type { Moment } from '#model/world.ts';
 import { MOST_LINES } from './conclusion-lines.ts';
 import type { Modes } from './modes.ts';

@@ -6,7 +6,7 @@ import type { Reading } from '#app/narration/rounds/reading.ts';
 import type { Branch } from '#app/run/branch.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { contactsOf, runningAmong } from '#model/reach.ts';
-import type { Round } from '#model/story.ts';
+import type { Round } from '#model/story/story.ts';
 import type { NodeView } from '#model/view.ts';
 import type { World } from '#model/world.ts';
 import { newStepsIn } from './routine.ts';

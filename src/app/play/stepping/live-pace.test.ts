@@ -12,7 +12,7 @@ import { momentOf } from '#app/state.ts';
 import { items } from '#base/sequence.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { openingScenario } from '#model/scenario-preset.ts';
-import type { Round } from '#model/story.ts';
+import type { Round } from '#model/story/story.ts';
 import { parse } from '#model/text.ts';
 import { plugins } from '#protocols/index.ts';
 import paxos from '#protocols/paxos/index.ts';

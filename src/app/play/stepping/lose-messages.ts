@@ -1,7 +1,7 @@
 /** What the button in a crash's round does. */
 import { lastMessagesOfRounds } from '#app/narration/rounds/narrator.ts';
 import { dropsOf } from '#app/run/last-messages.ts';
-import type { Round } from '#model/story.ts';
+import type { Round } from '#model/story/story.ts';
 import type { Controller } from './controller.ts';
 
 /** During Play, the messages may have arrived while the round was on screen, so this returns to the crash first. */

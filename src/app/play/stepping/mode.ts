@@ -18,7 +18,7 @@ import type { ExercisePlayer } from '#app/learn/exercises/exercise-player.ts';
 import type { GuidePlayer } from '#app/learn/guide/guide-player.ts';
 import type { ShownWitness } from '#app/play/ask/shown-witness.ts';
 import type { RunState } from '#app/state.ts';
-import type { Guide } from '#model/guide.ts';
+import type { Guide } from '#model/story/guide.ts';
 
 export type Mode =
   | { readonly kind: 'free' }

@@ -8,7 +8,7 @@ import { readableStage } from '#app/plugins/notation.ts';
 import { panelsOf, viewOf } from '#app/plugins/plugin-view.ts';
 import type { Branch } from '#app/run/branch.ts';
 import { items } from '#base/sequence.ts';
-import { mainPanelOf } from '#model/main-panel.ts';
+import { mainPanelOf } from '#model/panels/main-panel.ts';
 import { parse, parsePlan } from '#model/text.ts';
 import { plugins } from '#protocols/index.ts';
 import raft from '#protocols/raft/index.ts';

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import type { Reading } from '#app/narration/rounds/reading.ts';
 import { cutAfter } from '#app/run/branch.ts';
-import type { Round } from '#model/story.ts';
+import type { Round } from '#model/story/story.ts';
 import raft from '#protocols/raft/index.ts';
 import { playedBranch } from '#testing/played-branch.ts';
 import { foldBefore, groupRounds, pressAfter, pressBefore, type Folding } from './presses.ts';

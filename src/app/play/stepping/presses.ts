@@ -6,7 +6,7 @@ import { endOfWitness } from '#app/play/ask/shown-witness.ts';
 import type { Branch } from '#app/run/branch.ts';
 import type { Reading } from '#app/narration/rounds/reading.ts';
 import type { Millis } from '#model/protocol.ts';
-import type { Round } from '#model/story.ts';
+import type { Round } from '#model/story/story.ts';
 import type { Moment } from '#model/world.ts';
 
 export interface Folding {

@@ -4,7 +4,7 @@ import type { RuleOff } from '#app/narration/rules/rules-off.ts';
 import { rulesOffStrings } from '#app/narration/rules/strings/en.ts';
 import { findUntestedRules } from '#app/narration/rules/untested-rules.ts';
 import type { Branch } from '#app/run/branch.ts';
-import type { Conclusion } from '#model/conclusion.ts';
+import type { Conclusion } from '#model/story/conclusion.ts';
 
 export interface ToldConclusion {
   readonly told: Conclusion;

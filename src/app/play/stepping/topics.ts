@@ -3,7 +3,7 @@ import { rankShownBeats } from '#app/narration/rounds/beat-text.ts';
 import type { Voice } from '#app/narration/rounds/voice.ts';
 import type { Branch } from '#app/run/branch.ts';
 import { FIXED_LANGUAGE } from '#model/language.ts';
-import type { Round } from '#model/story.ts';
+import type { Round } from '#model/story/story.ts';
 import type { Narrated, Topics } from '#model/view.ts';
 import { beatsIn } from './round-at.ts';
 

@@ -3,7 +3,7 @@ import { viewOf } from '#app/plugins/plugin-view.ts';
 import { extend, firstBranch } from '#app/run/branch.ts';
 import { countWords } from '#base/prose.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
-import { spanColumn } from '#model/story.ts';
+import { spanColumn } from '#model/story/story.ts';
 import paxos from '#protocols/paxos/index.ts';
 import raft from '#protocols/raft/index.ts';
 import ring from '#protocols/ring/index.ts';

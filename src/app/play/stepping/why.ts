@@ -4,7 +4,7 @@ import type { Branch } from '#app/run/branch.ts';
 import { nameOperations, nameRecordedOperations } from '#app/narration/verdicts/operation-names.ts';
 import { getOwn } from '#base/own.ts';
 import { joinSentences, withFullStop, withoutFullStop } from '#base/prose.ts';
-import type { CellPlace, Reply, Round } from '#model/story.ts';
+import type { CellPlace, Reply, Round } from '#model/story/story.ts';
 import type { Why } from '#model/view.ts';
 import type { Moment } from '#model/world.ts';
 import { mainBeatOf, speak } from '#app/narration/rounds/beat-text.ts';

@@ -7,7 +7,7 @@ import { clusterOf } from '#app/plugins/plugin-view.ts';
 import type { Focus } from '#model/focus.ts';
 import type { CommandLanguage } from '#model/spec.ts';
 import type { Millis, NodeId, OpId, Outcome, Plain } from '#model/protocol.ts';
-import type { Tone } from '#model/panels.ts';
+import type { Tone } from '#model/panels/panels.ts';
 import type { MessageView, View } from '#model/view.ts';
 import type { PacketId } from '#model/ids.ts';
 import type { Loss, Moment, NodeRecord, Packet, World } from '#model/world.ts';

@@ -7,7 +7,7 @@ import { describe, expect, test } from 'vitest';
 import type { ToldRun } from '#app/narration/rounds/tell-run.ts';
 import { transcriptOf } from '#app/narration/rounds/transcript.ts';
 import { assemble } from '#app/share/scenario.ts';
-import type { Concluder, EndOfRun } from '#model/conclusion.ts';
+import type { Concluder, EndOfRun } from '#model/story/conclusion.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { openingScenario } from '#model/scenario-preset.ts';
 import { parsePlan } from '#model/text.ts';

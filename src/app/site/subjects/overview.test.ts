@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { playGuidedRun } from '#app/learn/guide/plain-run.ts';
 import { firstEvent } from '#app/run/first-event.ts';
 import { runToEnd } from '#base/run-to-end.ts';
-import type { Goal } from '#model/guide.ts';
+import type { Goal } from '#model/story/guide.ts';
 import { traceUntil } from '#model/trace.ts';
 import { plugins } from '#protocols/index.ts';
 import { presetOf } from '#testing/scenario-run.ts';

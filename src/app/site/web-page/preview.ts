@@ -19,7 +19,7 @@ import type { PluginSource } from '#model/plugin.ts';
 import type { Phrase } from '#model/question.ts';
 import { presetNamed } from '#model/scenario-preset.ts';
 import { TextError } from '#model/sentence.ts';
-import type { Round } from '#model/story.ts';
+import type { Round } from '#model/story/story.ts';
 import { webPageStrings } from './strings/en.ts';
 
 export type PreviewRound = Pick<Round, 'name' | 'text' | 'at' | 'kind' | 'chapter'>;

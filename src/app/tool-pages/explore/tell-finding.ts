@@ -6,10 +6,10 @@ import { readable } from '#app/plugins/notation.ts';
 import { violationText } from '#app/plugins/property-strings.ts';
 import type { Branch } from '#app/run/branch.ts';
 import { replayInSlices } from '#app/run/replay-in-slices.ts';
-import type { Conclusion } from '#model/conclusion.ts';
+import type { Conclusion } from '#model/story/conclusion.ts';
 import type { Language } from '#model/language.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
-import type { Round } from '#model/story.ts';
+import type { Round } from '#model/story/story.ts';
 import type { Trace } from '#model/trace.ts';
 import type { Finding } from './job.ts';
 

@@ -2,8 +2,8 @@
 import { outagesSoFar } from '#app/narration/verdicts/load-headline.ts';
 import { measureStrings } from '#checks/measure/strings/strings.ts';
 import type { Language } from '#model/language.ts';
-import type { Counts } from '#model/load.ts';
-import type { Outage } from '#model/outage.ts';
+import type { Counts } from '#model/load/load.ts';
+import type { Outage } from '#model/load/outage.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Measurement } from './measurements.ts';
 

@@ -1,7 +1,7 @@
 /** Merges the buckets of a measured run into the columns of its charts. */
-import { mergeHistograms } from '#model/histogram.ts';
-import { meanParts, type LatencyParts } from '#model/latency-parts.ts';
-import { BUCKET_MS, CHECKPOINT_MS, type Bucket, type Histogram } from '#model/load.ts';
+import { mergeHistograms } from '#model/load/histogram.ts';
+import { meanParts, type LatencyParts } from '#model/load/latency-parts.ts';
+import { BUCKET_MS, CHECKPOINT_MS, type Bucket, type Histogram } from '#model/load/load.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
 
 const MAX_COLUMNS = 60;

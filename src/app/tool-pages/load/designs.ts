@@ -1,7 +1,7 @@
 /** Starting from a ready-made design, and comparing one with the current design. */
 import { assemble } from '#app/share/scenario.ts';
 import { completeSettings } from '#kernel/initial-world.ts';
-import type { Design } from '#model/design-review.ts';
+import type { Design } from '#model/load/design-review.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { changedSetup, changesBetween, designSettings, isCopy, type LoadTest } from './load-test.ts';
 

@@ -1,8 +1,8 @@
 /** Edits the plan of a load test as text, so that comments and lines with mistakes are kept. */
 import { nodesOf } from '#model/choice-nodes.ts';
 import { CATEGORY, parseAlias, zoneIn, type Choice } from '#model/choice.ts';
-import type { TimeMark } from '#model/charts.ts';
-import type { FaultStep, FaultTemplate, LoadForm } from '#model/load-form.ts';
+import type { TimeMark } from '#model/panels/charts.ts';
+import type { FaultStep, FaultTemplate, LoadForm } from '#model/load/load-form.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
 import { parse, print, readPlanned } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';

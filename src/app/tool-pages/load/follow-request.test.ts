@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { Lab } from '#app/lab.ts';
 import type { OpenHost } from '#app/run/run.ts';
 import { InPlaceHost } from '#hosts/nodes/in-place-host.ts';
-import type { WrongAnswer } from '#model/load.ts';
+import type { WrongAnswer } from '#model/load/load.ts';
 import store from '#protocols/store/index.ts';
 import { reportOf, smallStoreTest } from '#testing/load-tests.ts';
 import { followed, followRequest } from './follow-request.ts';

@@ -6,7 +6,7 @@ import type { Origin } from '#app/share/origin.ts';
 import { BY_TIME } from '#app/screen/drawers.ts';
 import type { Lead } from '#model/focus.ts';
 import { FIXED_LANGUAGE } from '#model/language.ts';
-import { CHECKPOINT_MS, type WrongAnswer } from '#model/load.ts';
+import { CHECKPOINT_MS, type WrongAnswer } from '#model/load/load.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Millis } from '#model/protocol.ts';
 import { openSecond, openSeconds, type MeasuredRun } from './open-second.ts';

@@ -7,7 +7,7 @@ import { explain } from '#app/share/strings/strings.ts';
 import { defaultWarmUp, measureProblem } from '#checks/measure/limits.ts';
 import { completeSettings } from '#kernel/initial-world.ts';
 import type { Language } from '#model/language.ts';
-import { BUCKET_MS, type Experiment } from '#model/load.ts';
+import { BUCKET_MS, type Experiment } from '#model/load/load.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { formSettings } from '#model/presets.ts';
 import type { Millis, Plain } from '#model/protocol.ts';

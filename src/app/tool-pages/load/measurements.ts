@@ -6,7 +6,7 @@ import { createStore } from 'zustand/vanilla';
 import { canonical } from '#base/fingerprint.ts';
 import { Measurer } from '#hosts/measure/measurer.ts';
 import type { Outputs, Progress, Second } from '#hosts/measure/wire.ts';
-import { BUCKET_MS, type Bucket } from '#model/load.ts';
+import { BUCKET_MS, type Bucket } from '#model/load/load.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Millis } from '#model/protocol.ts';
 import type { Planned, Scenario } from '#model/trace.ts';

@@ -12,7 +12,7 @@ import { explain } from '#app/share/strings/strings.ts';
 import { appStrings } from '#app/strings/en.ts';
 import { openCheckpoint } from '#checks/measure/checkpoints.ts';
 import { measureProblem } from '#checks/measure/limits.ts';
-import { CHECKPOINT_MS } from '#model/load.ts';
+import { CHECKPOINT_MS } from '#model/load/load.ts';
 import type { PluginSource, ProtocolPlugin } from '#model/plugin.ts';
 import type { Millis } from '#model/protocol.ts';
 import { sentenceIn } from '#model/sentence.ts';

@@ -2,9 +2,9 @@
 import { createStore } from 'zustand/vanilla';
 import { headlineOfReport } from '#app/narration/verdicts/load-headline.ts';
 import { FIXED_LANGUAGE } from '#model/language.ts';
-import type { LiveAction } from '#model/live-picture.ts';
-import { BUCKET_MS, CHECKPOINT_MS } from '#model/load.ts';
-import type { Outage } from '#model/outage.ts';
+import type { LiveAction } from '#model/load/live-picture.ts';
+import { BUCKET_MS, CHECKPOINT_MS } from '#model/load/load.ts';
+import type { Outage } from '#model/load/outage.ts';
 import type { Millis } from '#model/protocol.ts';
 import { withLines } from './fault-plan.ts';
 import { changeSetup, loadPage, runTest, selectedRun } from './load-store.ts';

@@ -5,7 +5,7 @@ import { bucketsCsv, reportJson, sweepCsv } from '#checks/measure/export.ts';
 import { measureStrings } from '#checks/measure/strings/strings.ts';
 import { theoryCurve } from '#checks/measure/theory.ts';
 import type { Language } from '#model/language.ts';
-import type { Report, SweepPoint } from '#model/load.ts';
+import type { Report, SweepPoint } from '#model/load/load.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Scenario } from '#model/trace.ts';
 import { keyOf, type RunSpec } from './load-test.ts';

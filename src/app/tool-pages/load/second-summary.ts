@@ -1,8 +1,8 @@
 /** What happened in one second of a measured run, and which second was the worst. */
-import { mergeHistograms, percentile } from '#model/histogram.ts';
-import { BUCKET_MS, CHECKPOINT_MS, type Bucket } from '#model/load.ts';
+import { mergeHistograms, percentile } from '#model/load/histogram.ts';
+import { BUCKET_MS, CHECKPOINT_MS, type Bucket } from '#model/load/load.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
-import { areHeldUp } from '#model/stuck-requests.ts';
+import { areHeldUp } from '#model/load/stuck-requests.ts';
 import { errorsIn } from './columns.ts';
 
 /** A second is a spike if its p99 is more than this many times the usual one. */

@@ -4,7 +4,7 @@
  */
 import { afterEach, expect, test, vi } from 'vitest';
 import { CheckedRun } from '#checks/measure/checked-run.ts';
-import type { LiveAction, PictureNode, SystemPicture } from '#model/live-picture.ts';
+import type { LiveAction, PictureNode, SystemPicture } from '#model/load/live-picture.ts';
 import balancer from '#protocols/balancer/index.ts';
 import store from '#protocols/store/index.ts';
 import { reportOf, smallLoadTest, smallStoreTest } from '#testing/load-tests.ts';

@@ -2,8 +2,8 @@
 import { createStore } from 'zustand/vanilla';
 import { canonical } from '#base/fingerprint.ts';
 import { Measurer } from '#hosts/measure/measurer.ts';
-import type { ChecklistResult, ChecklistRun } from '#model/design-review.ts';
-import { BUCKET_MS, LOAD_LIMITS, type ChecklistItem, type Report } from '#model/load.ts';
+import type { ChecklistResult, ChecklistRun } from '#model/load/design-review.ts';
+import { BUCKET_MS, LOAD_LIMITS, type ChecklistItem, type Report } from '#model/load/load.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Scenario } from '#model/trace.ts';
 

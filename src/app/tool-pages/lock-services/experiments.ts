@@ -2,7 +2,7 @@
  * Experiments that apply the same faults to every lock service. Each is one plan, run on the service's default cluster.
  */
 import type { Millis, RuleId } from '#model/protocol.ts';
-import type { Variation } from '#model/guide.ts';
+import type { Variation } from '#model/story/guide.ts';
 
 export const LOCK_SERVICES = [
   'zookeeper-lock',

@@ -4,7 +4,7 @@
  */
 import { sweep } from '#testing/sweep.ts';
 import { expect, test } from 'vitest';
-import type { LockPanel } from '#model/panels.ts';
+import type { LockPanel } from '#model/panels/panels.ts';
 import { parsePlan } from '#model/text.ts';
 import { plugins } from '#protocols/index.ts';
 import { lockPictures } from '#testing/lock-picture.ts';

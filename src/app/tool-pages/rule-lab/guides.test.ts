@@ -7,7 +7,7 @@ import { guideWithoutRule } from '#app/learn/guide/plain-guide.ts';
 import { playGuidedRun, playWithRule, type GuidedRun } from '#app/learn/guide/plain-run.ts';
 import { decodeLink } from '#app/share/codec.ts';
 import type { Branch } from '#app/run/branch.ts';
-import type { Stop } from '#model/guide.ts';
+import type { Stop } from '#model/story/guide.ts';
 import { plugins } from '#protocols/index.ts';
 import { sweep } from '#testing/sweep.ts';
 import { expect } from 'vitest';

@@ -3,7 +3,7 @@ import { nodesOf } from '#model/choice-nodes.ts';
 import { CATEGORY } from '#model/choice.ts';
 import { withPlannedClients } from '#model/clients.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
-import type { Goal } from '#model/guide.ts';
+import type { Goal } from '#model/story/guide.ts';
 import { isVerb, parseStart } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';
 import { goalError, requireName } from './errors.ts';

@@ -2,7 +2,7 @@
  * Parses a goal. From lowest to highest precedence: `then`; `or`; `and`; `for`, `before`, `after`; `not`, `once`,
  * `never`.
  */
-import type { Goal } from '#model/guide.ts';
+import type { Goal } from '#model/story/guide.ts';
 import type { Millis } from '#model/protocol.ts';
 import { parseMillis } from '#model/text.ts';
 import { goalError } from './errors.ts';

@@ -1,9 +1,9 @@
 /** English strings for measured runs. */
 import { formatNumber, groupedQuantity } from '#base/english.ts';
-import type { LatencyPart } from '#model/latency-parts.ts';
-import { BUCKET_MS, LOAD_LIMITS, type LoadSummary, type Report, type TheoryCaveat } from '#model/load.ts';
+import type { LatencyPart } from '#model/load/latency-parts.ts';
+import { BUCKET_MS, LOAD_LIMITS, type LoadSummary, type Report, type TheoryCaveat } from '#model/load/load.ts';
 import type { Millis } from '#model/protocol.ts';
-import type { ServerTraffic, Traffic } from '#model/traffic.ts';
+import type { ServerTraffic, Traffic } from '#model/load/traffic.ts';
 
 const time = (millis: Millis) => (millis < 1_000 ? `${formatNumber(millis)} ms` : `${formatNumber(millis / 1_000)} s`);
 const times = (count: number) => (count === 1 ? 'once' : count === 2 ? 'twice' : groupedQuantity(count, 'time'));

@@ -7,7 +7,7 @@ import { storeEnglish } from '#cli/strings/en-store.ts';
 import { withSuggestion } from '#library/input.ts';
 import type { StoreResult } from '#library/measure-types.ts';
 import { TIME_UNITS_MS } from '#model/setting-value.ts';
-import { stuckRequests } from '#model/stuck-requests.ts';
+import { stuckRequests } from '#model/load/stuck-requests.ts';
 
 const strings = storeEnglish.expect;
 

@@ -8,7 +8,7 @@ import { readText } from '#library/input.ts';
 import type { StoreResult } from '#library/measure-types.ts';
 import type { MeasuredRun, MeasuredSetup } from '#library/measure.ts';
 import { storeResult } from '#library/store.ts';
-import { CHECKPOINT_MS } from '#model/load.ts';
+import { CHECKPOINT_MS } from '#model/load/load.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Millis } from '#model/protocol.ts';
 import { traceUntil } from '#model/trace.ts';

@@ -14,7 +14,7 @@ import { storeEnglish as strings } from '#cli/strings/en-store.ts';
 import { cli, LANGUAGE } from '#cli/strings/strings.ts';
 import { withEarlyEnd, type MeasuredSetup, type Start } from '#library/measure.ts';
 import { shortReport } from '#library/store.ts';
-import type { Bucket } from '#model/load.ts';
+import type { Bucket } from '#model/load/load.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { traceUntil } from '#model/trace.ts';
 import { batchOf, printBatch } from './batch.ts';

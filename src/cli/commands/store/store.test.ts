@@ -10,7 +10,7 @@ import { runChecklist } from '#library/checklist.ts';
 import { setupFor } from '#library/measure.ts';
 import { measureStore } from '#library/store.ts';
 import { runSweep } from '#library/sweep.ts';
-import type { Measurable } from '#model/load.ts';
+import type { Measurable } from '#model/load/load.ts';
 import { sentence } from '#model/sentence.ts';
 import raft from '#protocols/raft/index.ts';
 import store from '#protocols/store/index.ts';

@@ -1,5 +1,5 @@
 /** The views of programs, services and clients. */
-import type { Field } from '#model/panels.ts';
+import type { Field } from '#model/panels/panels.ts';
 import type { NodeId } from '#model/protocol.ts';
 import type { NodeView } from '#model/view.ts';
 import type { NodeRecord } from '#model/world.ts';

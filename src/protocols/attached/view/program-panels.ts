@@ -1,7 +1,7 @@
 /** The Programs tab: each process with its message counts, its reported state, and the end of its standard error. */
 import { getOwn } from '#base/own.ts';
-import type { OutputLine, OutputPanel } from '#model/output-panel.ts';
-import type { Panel, TableCell, TablePanel } from '#model/panels.ts';
+import type { OutputLine, OutputPanel } from '#model/panels/output-panel.ts';
+import type { Panel, TableCell, TablePanel } from '#model/panels/panels.ts';
 import type { World } from '#model/world.ts';
 import { printJson } from '#protocols/attached/node/json.ts';
 import type { Durable, Message, State } from '#protocols/attached/node/state.ts';

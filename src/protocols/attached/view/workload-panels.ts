@@ -1,6 +1,6 @@
 /** The workload's panels: the run's statistics, and the values that each server is still missing. */
 import { entriesOf } from '#base/persistent-map.ts';
-import type { Panel, TableCell, TablePanel } from '#model/panels.ts';
+import type { Panel, TableCell, TablePanel } from '#model/panels/panels.ts';
 import type { NodeId } from '#model/protocol.ts';
 import type { Call } from '#protocols/attached/verify/calls.ts';
 import type { CounterMemory } from '#protocols/attached/verify/counter.ts';

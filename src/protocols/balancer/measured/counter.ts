@@ -1,9 +1,9 @@
 /** Counts responses, failed tries, ejections and repeated writes, from the messages and notes of a measured run. */
 import { EMPTY_SORTED, firstValue, valueAt } from '#base/sorted-map.ts';
-import { LOAD_LIMITS, type Mark, type TrafficCounter } from '#model/load.ts';
+import { LOAD_LIMITS, type Mark, type TrafficCounter } from '#model/load/load.ts';
 import type { Draft, Millis, NodeId, OpId, Params } from '#model/protocol.ts';
 import type { Scenario } from '#model/trace.ts';
-import type { HealthMark, ServerTraffic, Tally, Traffic, Unavailability } from '#model/traffic.ts';
+import type { HealthMark, ServerTraffic, Tally, Traffic, Unavailability } from '#model/load/traffic.ts';
 import type { Moment, World } from '#model/world.ts';
 import { layersOf, mainConfig, proxyConfigOf, type Layers } from '#protocols/balancer/node/settings.ts';
 import { isBalancer, type Message, type State } from '#protocols/balancer/node/state.ts';

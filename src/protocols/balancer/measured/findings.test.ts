@@ -10,7 +10,7 @@ import { Checkpoints } from '#checks/measure/checkpoints.ts';
 import { measuring } from '#checks/measure/measure.ts';
 import type { MeasureOptions, MeasureResult } from '#library/measure-types.ts';
 import { measureProtocol, setupFor } from '#library/measure.ts';
-import { LOAD_LIMITS, type Bucket, type Report } from '#model/load.ts';
+import { LOAD_LIMITS, type Bucket, type Report } from '#model/load/load.ts';
 import plugin from '#protocols/balancer/index.ts';
 
 const POOL = 'server 10.0.0.1:80; server 10.0.0.2:80;';

@@ -1,11 +1,11 @@
 /** Explains a measured run from its counts alone. What they do not show gets no explanation. */
-import type { Overload } from '#model/load-headline.ts';
-import type { Report } from '#model/load.ts';
+import type { Overload } from '#model/load/load-headline.ts';
+import type { Report } from '#model/load/load.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { sentence } from '#model/sentence.ts';
 import type { SettingNames } from '#model/setting-names.ts';
 import type { Scenario } from '#model/trace.ts';
-import type { Finding, Traffic, Unavailability } from '#model/traffic.ts';
+import type { Finding, Traffic, Unavailability } from '#model/load/traffic.ts';
 import { mainConfig } from '#protocols/balancer/node/settings.ts';
 import { findingStrings } from '#protocols/balancer/strings/findings.ts';
 import { generatorConfig } from '#protocols/shared/load/node/settings.ts';

@@ -1,5 +1,5 @@
 /** A request needs a client, a balancer of each layer and a server. */
-import type { OutageWatch } from '#model/outage.ts';
+import type { OutageWatch } from '#model/load/outage.ts';
 import type { NodeId } from '#model/protocol.ts';
 import type { Scenario } from '#model/trace.ts';
 import type { World } from '#model/world.ts';

@@ -1,5 +1,5 @@
 /** The ready-made load tests. Each server takes 20 ms per request unless a test says otherwise. */
-import type { Experiment } from '#model/load.ts';
+import type { Experiment } from '#model/load/load.ts';
 import type { Millis, RuleId } from '#model/protocol.ts';
 import { parsePlan } from '#model/text.ts';
 import { DEFAULT_NETWORK, type Scenario } from '#model/trace.ts';

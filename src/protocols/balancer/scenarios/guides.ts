@@ -1,5 +1,5 @@
 /** The guides for load balancing. Their texts are in `strings/en-guides.ts`. */
-import { defineGuides } from '#model/guide-script.ts';
+import { defineGuides } from '#model/story/guide-script.ts';
 import { balancerGuideStrings } from '#protocols/balancer/strings/en-guides.ts';
 
 /** A run under load has too many messages to play each one slowly. */

@@ -1,6 +1,6 @@
 /** How the balancer's runs are told in rounds: a few requests from beginning to end, and what goes wrong under load. */
 import { inEachLanguage } from '#model/language.ts';
-import { defineRoundTable } from '#model/story.ts';
+import { defineRoundTable } from '#model/story/story.ts';
 import { watchBalancer } from '#protocols/balancer/measured/outages.ts';
 import type { ServerNoteParams } from '#protocols/balancer/node/state.ts';
 import { balancerStoryStrings } from '#protocols/balancer/strings/en-story.ts';

@@ -2,10 +2,10 @@
 import type { PoolServer } from '#balancing/pool.ts';
 import { formatNumber, groupedQuantity, joinList, plural } from '#base/english.ts';
 import { defineStrings } from '#model/language.ts';
-import { LOAD_LIMITS } from '#model/load.ts';
+import { LOAD_LIMITS } from '#model/load/load.ts';
 import type { Millis } from '#model/protocol.ts';
 import type { SettingNames } from '#model/setting-names.ts';
-import type { ServerTraffic } from '#model/traffic.ts';
+import type { ServerTraffic } from '#model/load/traffic.ts';
 import type { NoRetryReason } from '#protocols/shared/proxy/node/notes.ts';
 
 const time = (millis: Millis): string =>

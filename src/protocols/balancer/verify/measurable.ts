@@ -1,5 +1,5 @@
 /** What a measured run needs to know about the subject: its gauges, and the queueing model that comes closest to it. */
-import type { Gauges, QueueModel, TheoryCaveat } from '#model/load.ts';
+import type { Gauges, QueueModel, TheoryCaveat } from '#model/load/load.ts';
 import type { Millis } from '#model/protocol.ts';
 import type { Scenario } from '#model/trace.ts';
 import { mainConfig, resolveConfig } from '#protocols/balancer/node/settings.ts';

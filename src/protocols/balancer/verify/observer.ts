@@ -1,7 +1,7 @@
 /** What the properties and the picture remember about a run. It is bounded, and costs constant time per event. */
 import { withField, withLast } from '#base/copies.ts';
 import { CATEGORY } from '#model/choice.ts';
-import type { LoadClaims } from '#model/load.ts';
+import type { LoadClaims } from '#model/load/load.ts';
 import type { Exemption, Observer } from '#model/property.ts';
 import type { Draft, Millis, NodeId } from '#model/protocol.ts';
 import type { Scenario } from '#model/trace.ts';

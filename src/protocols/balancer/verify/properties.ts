@@ -1,6 +1,6 @@
 /** The properties of the users, of the balancers and of the system as a whole, and the rules that they depend on. */
 import { findCause } from '#model/cause.ts';
-import type { LoadClaims } from '#model/load.ts';
+import type { LoadClaims } from '#model/load/load.ts';
 import { exemptionOf, type Exemption } from '#model/property.ts';
 import type { Env } from '#model/protocol.ts';
 import type { Moment } from '#model/world.ts';

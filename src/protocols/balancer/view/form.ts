@@ -1,7 +1,7 @@
 /** The form of the load test page: the subject's settings in groups, and the faults that can be added by clicking. */
 import { POOL_SETTINGS } from '#balancing/settings.ts';
 import { inEachLanguage } from '#model/language.ts';
-import type { FaultStep, LoadForm } from '#model/load-form.ts';
+import type { FaultStep, LoadForm } from '#model/load/load-form.ts';
 import { CLUSTER_SETTINGS, layersOf, mainConfig } from '#protocols/balancer/node/settings.ts';
 import { loadFormStrings } from '#protocols/shared/load/strings/en-form.ts';
 import { loadGroups, settingGroup, workFaults, workGroup } from '#protocols/shared/load/view/form.ts';

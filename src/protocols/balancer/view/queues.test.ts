@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { QueuesPanel } from '#model/queues-panel.ts';
+import type { QueuesPanel } from '#model/panels/queues-panel.ts';
 import { parsePlan } from '#model/text.ts';
 import balancer from '#protocols/balancer/index.ts';
 import { playedBranch } from '#testing/played-branch.ts';

@@ -1,9 +1,9 @@
 /** The main picture: the servers' queues, a sentence about them, and the request rates if there is a steady load. */
 import { joinSentences } from '#base/prose.ts';
-import type { TimeCharts } from '#model/charts.ts';
-import type { Statement } from '#model/panels.ts';
+import type { TimeCharts } from '#model/panels/charts.ts';
+import type { Statement } from '#model/panels/panels.ts';
 import type { Millis } from '#model/protocol.ts';
-import type { QueueRow, QueuesPanel } from '#model/queues-panel.ts';
+import type { QueueRow, QueuesPanel } from '#model/panels/queues-panel.ts';
 import type { Clock, World } from '#model/world.ts';
 import { proxyConfigOf } from '#protocols/balancer/node/settings.ts';
 import {

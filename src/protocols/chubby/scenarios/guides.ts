@@ -1,5 +1,5 @@
 /** The guides for Chubby. Their texts are in `strings/en-guides.ts`. */
-import { defineGuides } from '#model/guide-script.ts';
+import { defineGuides } from '#model/story/guide-script.ts';
 import { chubbyGuideStrings } from '#protocols/chubby/strings/en-guides.ts';
 
 /** The first stops of both scenarios in which the cell loses its majority. */

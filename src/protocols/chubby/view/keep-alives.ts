@@ -1,6 +1,6 @@
 /** Draws KeepAlives and their replies as lines, as in figure 2 of the Chubby paper. */
 import { joinSentences } from '#base/prose.ts';
-import type { LockLine } from '#model/lock-chart.ts';
+import type { LockLine } from '#model/panels/lock-chart.ts';
 import type { NodeId } from '#model/protocol.ts';
 import type { CellObserved } from '#protocols/chubby/verify/observer.ts';
 import type { ChubbyStrings } from '#protocols/chubby/strings/en.ts';

@@ -3,7 +3,7 @@
  * and jeopardy.
  */
 import { joinPhrases } from '#base/prose.ts';
-import type { Panel, TableCell } from '#model/panels.ts';
+import type { Panel, TableCell } from '#model/panels/panels.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { masterIn, type Observed, type Span, type World } from '#protocols/chubby/verify/observer.ts';
 import { FREE } from '#protocols/chubby/node/database.ts';

@@ -1,5 +1,5 @@
 /** The guides for the Consul lock. Their texts are in `strings/en-guides.ts`. */
-import { defineGuides } from '#model/guide-script.ts';
+import { defineGuides } from '#model/story/guide-script.ts';
 import { consulGuideStrings } from '#protocols/consul-lock/strings/en-guides.ts';
 
 export const consulGuides = defineGuides(consulGuideStrings, {

@@ -1,6 +1,6 @@
 /** Consul's additions to the lock view: keys, sessions, lock-delays, and the clients woken by each release. */
 import { joinPhrases, withLabel } from '#base/prose.ts';
-import type { Panel } from '#model/panels.ts';
+import type { Panel } from '#model/panels/panels.ts';
 import type { ConsulObserved } from '#protocols/consul-lock/verify/checker.ts';
 import { booleanSetting } from '#protocols/consul-lock/node/settings.ts';
 import type { ConsulTypes, Key } from '#protocols/consul-lock/node/state.ts';

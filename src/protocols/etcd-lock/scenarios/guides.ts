@@ -1,5 +1,5 @@
 /** The guides for the etcd lock. Their texts are in `strings/en-guides.ts`. */
-import { defineGuides } from '#model/guide-script.ts';
+import { defineGuides } from '#model/story/guide-script.ts';
 import { etcdGuideStrings } from '#protocols/etcd-lock/strings/en-guides.ts';
 
 export const etcdGuides = defineGuides(etcdGuideStrings, {

@@ -1,7 +1,7 @@
 /**
  * The revision ruler, which shows each key at its create revision and marks the oldest key of each lock with a crown.
  */
-import type { RulerPanel } from '#model/panels.ts';
+import type { RulerPanel } from '#model/panels/panels.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { nameOf, type Store } from '#protocols/etcd-lock/node/state.ts';
 import { queueOf } from '#protocols/etcd-lock/node/store.ts';

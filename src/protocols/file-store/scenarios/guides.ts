@@ -1,5 +1,5 @@
 /** The guides for the file store. Their texts are in `strings/en-guides.ts`. */
-import { defineGuides } from '#model/guide-script.ts';
+import { defineGuides } from '#model/story/guide-script.ts';
 import { fileStoreGuideStrings } from '#protocols/file-store/strings/en-guides.ts';
 
 /** Heartbeats fill the time between the stops, and are not worth watching. */

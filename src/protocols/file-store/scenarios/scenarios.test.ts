@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { varied } from '#app/learn/guide/variation.ts';
 import { MD5_COLLISION } from '#chunking/samples.ts';
-import type { ChunksPanel } from '#model/chunks-panel.ts';
+import type { ChunksPanel } from '#model/panels/chunks-panel.ts';
 import { printPlan } from '#model/text.ts';
 import plugin from '#protocols/file-store/index.ts';
 import { contentBytes, summarise } from '#protocols/file-store/node/content.ts';

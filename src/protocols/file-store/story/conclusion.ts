@@ -1,5 +1,5 @@
 /** Which files can still be read, from the same figures as the picture. */
-import { defineConcluder, ranked, type Concluder, type EndOfRun, type Statement } from '#model/conclusion.ts';
+import { defineConcluder, ranked, type Concluder, type EndOfRun, type Statement } from '#model/story/conclusion.ts';
 import type { Language } from '#model/language.ts';
 import { contactsOf, isLinkOpen, reaches } from '#model/reach.ts';
 import type { Durable, Message, State } from '#protocols/file-store/node/state.ts';

@@ -1,5 +1,5 @@
 /** What the file store has done since the user's latest action. */
-import { ranked, type EndOfRun, type Statement } from '#model/conclusion.ts';
+import { ranked, type EndOfRun, type Statement } from '#model/story/conclusion.ts';
 import type { Language } from '#model/language.ts';
 import type { NodeId } from '#model/protocol.ts';
 import type { FileStoreNotes } from '#protocols/file-store/node/notes.ts';

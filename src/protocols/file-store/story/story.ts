@@ -1,7 +1,7 @@
 /** How the file store's runs are narrated in rounds. Of the metadata log, only a new leader is narrated. */
-import type { AccessesOf } from '#model/accesses.ts';
+import type { AccessesOf } from '#model/story/accesses.ts';
 import { inEachLanguage } from '#model/language.ts';
-import { defineRoundTable, type Line, type Reply, type Scene, type RoundTable } from '#model/story.ts';
+import { defineRoundTable, type Line, type Reply, type Scene, type RoundTable } from '#model/story/story.ts';
 import type { FileStoreNotes } from '#protocols/file-store/node/notes.ts';
 import type { Durable, FileClientState, Message, Refusal, State } from '#protocols/file-store/node/state.ts';
 import { fileStoreStoryStrings, type FileStoreStoryStrings } from '#protocols/file-store/strings/en-story.ts';

@@ -1,5 +1,5 @@
 /** The experiments that the file store suggests. Those that a node's card lacks are left out later. */
-import type { EndOfRun, Suggestion } from '#model/conclusion.ts';
+import type { EndOfRun, Suggestion } from '#model/story/conclusion.ts';
 import type { Language } from '#model/language.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { identify, type Identified } from '#model/wording.ts';

@@ -1,6 +1,6 @@
 /** The text of the file store's pictures. */
 import { formatNumber, groupedQuantity, joinList, plural, quantity } from '#base/english.ts';
-import type { ShownChunk } from '#model/chunks-panel.ts';
+import type { ShownChunk } from '#model/panels/chunks-panel.ts';
 import { defineStrings } from '#model/language.ts';
 import type { NodeId } from '#model/protocol.ts';
 

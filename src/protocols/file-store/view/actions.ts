@@ -1,6 +1,6 @@
 /** The menus of the main picture. Each item is made of ordinary choices, so it is recorded and can be undone. */
 import type { Choice } from '#model/choice.ts';
-import type { PanelAction } from '#model/chunks-panel.ts';
+import type { PanelAction } from '#model/panels/chunks-panel.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { shortHash } from '#protocols/file-store/node/content.ts';
 import type { FileStoreViewStrings } from '#protocols/file-store/strings/view.ts';

@@ -1,6 +1,6 @@
 /** The main picture: the files with their chunks, and the racks with what each server holds. */
-import type { ChunksPanel, FileRow, Rack, ShownChunk } from '#model/chunks-panel.ts';
-import type { Severity, Statement } from '#model/panels.ts';
+import type { ChunksPanel, FileRow, Rack, ShownChunk } from '#model/panels/chunks-panel.ts';
+import type { Severity, Statement } from '#model/panels/panels.ts';
 import { byteCount, encodeFile, shortHash } from '#protocols/file-store/node/content.ts';
 import { countParts } from '#protocols/file-store/node/placement.ts';
 import type { FileStoreViewStrings } from '#protocols/file-store/strings/view.ts';

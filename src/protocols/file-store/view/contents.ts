@@ -1,5 +1,5 @@
 /** What the pictures show of the files and the disks. It comes from the same inspection as the properties. */
-import type { ShownChunk } from '#model/chunks-panel.ts';
+import type { ShownChunk } from '#model/panels/chunks-panel.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { shortHash } from '#protocols/file-store/node/content.ts';
 import type { Upload } from '#protocols/file-store/node/state.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { ChunksPanel, PanelAction } from '#model/chunks-panel.ts';
+import type { ChunksPanel, PanelAction } from '#model/panels/chunks-panel.ts';
 import { print } from '#model/text.ts';
 import plugin from '#protocols/file-store/index.ts';
 import { runFiles } from '#testing/file-store-run.ts';

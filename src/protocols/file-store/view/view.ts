@@ -1,7 +1,7 @@
 /** The file store's view: the metadata group and the racks in columns, with the chunks as the main picture. */
 import { cachedPerObject } from '#base/maps.ts';
 import type { Language } from '#model/language.ts';
-import type { TablePanel } from '#model/panels.ts';
+import type { TablePanel } from '#model/panels/panels.ts';
 import type { Cluster, View } from '#model/view.ts';
 import { linkId, type NodeRecord } from '#model/world.ts';
 import { encodeFile, shortHash } from '#protocols/file-store/node/content.ts';

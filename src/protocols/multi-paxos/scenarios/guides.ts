@@ -1,5 +1,5 @@
 /** The guides for Multi-Paxos. Their texts are in `strings/en-guides.ts`. */
-import { defineGuides } from '#model/guide-script.ts';
+import { defineGuides } from '#model/story/guide-script.ts';
 import { multiPaxosGuideStrings } from '#protocols/multi-paxos/strings/en-guides.ts';
 
 export const multiPaxosGuides = defineGuides(multiPaxosGuideStrings, {

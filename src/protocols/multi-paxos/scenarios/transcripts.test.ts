@@ -3,7 +3,7 @@
  * slots.
  */
 import type { Moment } from '#model/world.ts';
-import type { MatrixPanel } from '#model/panels.ts';
+import type { MatrixPanel } from '#model/panels/panels.ts';
 import { golden } from '#testing/datadriven.ts';
 import { scenarioPlayer } from '#testing/scenario-player.ts';
 import { readdirSync } from 'node:fs';

@@ -1,7 +1,7 @@
 /** What a Multi-Paxos cluster can still do after a fault. */
 import type { Language } from '#model/language.ts';
 import type { NodeId } from '#model/protocol.ts';
-import type { Prediction } from '#model/story.ts';
+import type { Prediction } from '#model/story/story.ts';
 import type { Scenario } from '#model/trace.ts';
 import type { World } from '#model/world.ts';
 import { hasLeader, numberSetting } from '#protocols/multi-paxos/node/settings.ts';

@@ -1,5 +1,5 @@
 /** What a restarted Multi-Paxos server keeps, loses and forgets, and what it does next. */
-import type { Recovery, Restart } from '#model/story.ts';
+import type { Recovery, Restart } from '#model/story/story.ts';
 import type { Durable, Message, ServerDurable, ServerState } from '#protocols/multi-paxos/node/state.ts';
 import { inSlot, knownSlots } from '#protocols/multi-paxos/node/slots.ts';
 import { ballotLabel } from '#protocols/shared/ballots/node/ballot.ts';

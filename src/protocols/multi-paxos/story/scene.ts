@@ -1,6 +1,6 @@
 /** What the lines of Multi-Paxos's story read from an event. */
 import type { NodeId } from '#model/protocol.ts';
-import type { Scene, RoundTable, Tally } from '#model/story.ts';
+import type { Scene, RoundTable, Tally } from '#model/story/story.ts';
 import { membersAt } from '#protocols/multi-paxos/node/configuration.ts';
 import type { NoteParams } from '#protocols/multi-paxos/node/notes.ts';
 import { ruleOn } from '#protocols/multi-paxos/node/rules.ts';

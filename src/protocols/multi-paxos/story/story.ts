@@ -1,6 +1,6 @@
 /** How the runs of Multi-Paxos are narrated in rounds. */
 import { inEachLanguage } from '#model/language.ts';
-import { defineRoundTable } from '#model/story.ts';
+import { defineRoundTable } from '#model/story/story.ts';
 import type { NoteParams } from '#protocols/multi-paxos/node/notes.ts';
 import type { Durable, Message, ServerState } from '#protocols/multi-paxos/node/state.ts';
 import { multiPaxosStoryStrings } from '#protocols/multi-paxos/strings/en-story.ts';

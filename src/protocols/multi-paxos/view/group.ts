@@ -1,5 +1,5 @@
 /** The view that a protocol imports when it uses Multi-Paxos as its log. */
-import type { MatrixPanel } from '#model/panels.ts';
+import type { MatrixPanel } from '#model/panels/panels.ts';
 import { latestOf } from '#protocols/shared/kit/verify/records.ts';
 import { legendOfGroup, slotDecided, type CommandTexts, type GroupView } from '#protocols/shared/kit/view/group.ts';
 import type { PaxosObserved } from '#protocols/multi-paxos/verify/observer.ts';

@@ -1,6 +1,6 @@
 /** How servers and messages are shown: the role and ballot of a server, and a label for each message. */
 import { toObject } from '#base/key-table.ts';
-import type { Tone } from '#model/panels.ts';
+import type { Tone } from '#model/panels/panels.ts';
 import { ballotLabel } from '#protocols/shared/ballots/node/ballot.ts';
 import { keyValueLabel, type KeyValueCommand } from '#protocols/shared/client/node/key-value.ts';
 import { messageViews } from '#protocols/shared/kit/view/message-view.ts';

@@ -3,8 +3,8 @@
  * and the measured and expected cost per command.
  */
 import { toObject } from '#base/key-table.ts';
-import type { LadderPanel, MatrixCell, MatrixPanel, MatrixRow } from '#model/panels.ts';
-import type { Panel, Rung, Statement, TablePanel } from '#model/panels.ts';
+import type { LadderPanel, MatrixCell, MatrixPanel, MatrixRow } from '#model/panels/panels.ts';
+import type { Panel, Rung, Statement, TablePanel } from '#model/panels/panels.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { ballotLabel } from '#protocols/shared/ballots/node/ballot.ts';
 import { latestOf, memoryOf } from '#protocols/shared/kit/verify/records.ts';

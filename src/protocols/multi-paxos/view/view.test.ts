@@ -2,7 +2,7 @@
 import { checkMoment, initialCheckState } from '#checks/properties.ts';
 import { play } from '#kernel/replay.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
-import type { LadderPanel, MatrixPanel, TablePanel } from '#model/panels.ts';
+import type { LadderPanel, MatrixPanel, TablePanel } from '#model/panels/panels.ts';
 import { recentMoments } from '#model/stage-view.ts';
 import type { Moment } from '#model/world.ts';
 import { ballotOf } from '#protocols/shared/ballots/node/ballot.ts';

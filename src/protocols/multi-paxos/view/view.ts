@@ -4,7 +4,7 @@
  */
 import { toObject } from '#base/key-table.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
-import type { Field } from '#model/panels.ts';
+import type { Field } from '#model/panels/panels.ts';
 import type { Plain } from '#model/protocol.ts';
 import type { NodeView, View } from '#model/view.ts';
 import type { NodeRecord } from '#model/world.ts';

@@ -1,5 +1,5 @@
 /** The guides for multi-primary replication. Their texts are in `strings/en-guides.ts`. */
-import { defineGuides } from '#model/guide-script.ts';
+import { defineGuides } from '#model/story/guide-script.ts';
 import { multiPrimaryGuideStrings } from '#protocols/multi-primary/strings/en-guides.ts';
 
 const PARTITION = 'cut n1>n2';

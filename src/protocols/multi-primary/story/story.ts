@@ -2,7 +2,7 @@
 import { valueAt } from '#base/key-table.ts';
 import { inEachLanguage } from '#model/language.ts';
 import type { NodeId } from '#model/protocol.ts';
-import { defineRoundTable, type Scene } from '#model/story.ts';
+import { defineRoundTable, type Scene } from '#model/story/story.ts';
 import type { NoteParams } from '#protocols/multi-primary/node/notes.ts';
 import type { Durable, Message, ServerState } from '#protocols/multi-primary/node/state.ts';
 import { includes, type Vector } from '#protocols/multi-primary/node/vector.ts';

@@ -1,9 +1,9 @@
 /** The main picture: every server's copy of each key with its timestamp or version vector, and the lost updates. */
 import { toObject, valueAt } from '#base/key-table.ts';
 import { joinClauses, withRemark } from '#base/prose.ts';
-import type { CopyValue, ShownCopy } from '#model/copies-panel.ts';
+import type { CopyValue, ShownCopy } from '#model/panels/copies-panel.ts';
 import { colourOfValue } from '#model/stage-view.ts';
-import type { Panel, Statement } from '#model/panels.ts';
+import type { Panel, Statement } from '#model/panels/panels.ts';
 import type { NodeId } from '#model/protocol.ts';
 import type { Item } from '#protocols/shared/conflicts/node/items.ts';
 import { statement } from '#protocols/shared/kit/view/panels.ts';

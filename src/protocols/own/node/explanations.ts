@@ -1,6 +1,6 @@
 /** What a step says about itself: its sentences, its quorum counts and the labels of its messages. */
 import type { Effect } from '#model/protocol.ts';
-import type { Tally } from '#model/story.ts';
+import type { Tally } from '#model/story/story.ts';
 import type { Fields, Message } from './state.ts';
 
 export const EXPLAIN_NOTE = 'explain';

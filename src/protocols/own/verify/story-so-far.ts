@@ -1,6 +1,6 @@
 /** What the picture and the rounds need to know about a run's past. It is no part of a server's state. */
 import type { NodeId } from '#model/protocol.ts';
-import type { Tally } from '#model/story.ts';
+import type { Tally } from '#model/story/story.ts';
 import type { Moment, World } from '#model/world.ts';
 import { isReached, talliesIn } from '#protocols/own/node/explanations.ts';
 import type { Durable, Message, State } from '#protocols/own/node/state.ts';

@@ -1,6 +1,6 @@
 /** Narrates a step that does not explain itself, from what it received, changed and sent. */
 import type { NodeId, Params } from '#model/protocol.ts';
-import type { Line, Scene, Weight } from '#model/story.ts';
+import type { Line, Scene, Weight } from '#model/story/story.ts';
 import { talliesIn } from '#protocols/own/node/explanations.ts';
 import { heartbeatTimers, kindOf } from '#protocols/own/node/message-kinds.ts';
 import {

@@ -1,5 +1,5 @@
 /** The panels of a user's protocol: a table of its variables, and its logs if the state has a field named `log`. */
-import type { LogCell, LogRow, Panel } from '#model/panels.ts';
+import type { LogCell, LogRow, Panel } from '#model/panels/panels.ts';
 import type { NodeId, Plain } from '#model/protocol.ts';
 import type { NodeView } from '#model/view.ts';
 import type { Description } from '#protocols/own/description.ts';

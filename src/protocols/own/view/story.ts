@@ -2,7 +2,7 @@
 import { joinSentences } from '#base/prose.ts';
 import { inEachLanguage, type Localized } from '#model/language.ts';
 import type { Params } from '#model/protocol.ts';
-import { defineRoundTable, type Line, type Reply, type RoundTable, type Tally } from '#model/story.ts';
+import { defineRoundTable, type Line, type Reply, type RoundTable, type Tally } from '#model/story/story.ts';
 import type { Description } from '#protocols/own/description.ts';
 import type { CountedReplies } from '#protocols/own/node/byzantine.ts';
 import {

@@ -1,5 +1,5 @@
 /** The guides for Paxos. Their texts are in `strings/en-guides.ts`. */
-import { defineGuides } from '#model/guide-script.ts';
+import { defineGuides } from '#model/story/guide-script.ts';
 import { paxosGuideStrings } from '#protocols/paxos/strings/en-guides.ts';
 
 export const paxosGuides = defineGuides(paxosGuideStrings, {

@@ -2,7 +2,7 @@
  * Golden transcripts of the best-known scenarios: the commands, the explanations shown, and the final ballot panels.
  */
 import type { Moment } from '#model/world.ts';
-import type { LadderPanel, MatrixPanel } from '#model/panels.ts';
+import type { LadderPanel, MatrixPanel } from '#model/panels/panels.ts';
 import { golden } from '#testing/datadriven.ts';
 import { scenarioPlayer } from '#testing/scenario-player.ts';
 import { readdirSync } from 'node:fs';

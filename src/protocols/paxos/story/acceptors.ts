@@ -1,6 +1,6 @@
 /** The lines of Paxos's story about acceptors and learners. */
 import { reaches } from '#model/reach.ts';
-import type { Line } from '#model/story.ts';
+import type { Line } from '#model/story/story.ts';
 import type { NoteParams } from '#protocols/paxos/node/notes.ts';
 import type { Proposal } from '#protocols/paxos/node/state.ts';
 import type { PaxosStoryStrings } from '#protocols/paxos/strings/en-story.ts';

@@ -1,5 +1,5 @@
 /** The parts of Paxos's stories. The times follow the plans in `scenarios/stories.ts`. */
-import type { Chapter } from '#model/story.ts';
+import type { Chapter } from '#model/story/story.ts';
 import type { NoteParams } from '#protocols/paxos/node/notes.ts';
 import type { PaxosStoryStrings } from '#protocols/paxos/strings/en-story.ts';
 

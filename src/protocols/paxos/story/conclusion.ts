@@ -10,11 +10,11 @@ import {
   type Statement,
   type Suggestion,
   type Summary,
-} from '#model/conclusion.ts';
+} from '#model/story/conclusion.ts';
 import type { Language } from '#model/language.ts';
 import type { NodeId, Plain } from '#model/protocol.ts';
 import { runningAmong } from '#model/reach.ts';
-import type { Prediction } from '#model/story.ts';
+import type { Prediction } from '#model/story/story.ts';
 import { identify } from '#model/wording.ts';
 import { paxosQuestioner } from '#protocols/paxos/ask/questions.ts';
 import { isPaxosCommand } from '#protocols/paxos/node/commands.ts';

@@ -1,5 +1,5 @@
 /** The event that each scenario of Paxos exists to show, after those that lead up to it. */
-import type { MainEvent } from '#model/story.ts';
+import type { MainEvent } from '#model/story/story.ts';
 
 export const PAXOS_MAIN_EVENTS: { readonly [scenario: string]: MainEvent } = {
   'choosing-a-value': 'note learned n1',

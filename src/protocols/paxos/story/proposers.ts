@@ -1,7 +1,7 @@
 /** The lines of Paxos's story about proposers. */
 import { joinSentences } from '#base/prose.ts';
 import type { NodeId } from '#model/protocol.ts';
-import type { Entry, Line } from '#model/story.ts';
+import type { Entry, Line } from '#model/story/story.ts';
 import type { PaxosStoryStrings, PrepareCause } from '#protocols/paxos/strings/en-story.ts';
 import { highestVote, recordOf, type PaxosObserved } from '#protocols/paxos/verify/observer.ts';
 import { isBallotInFlight, lacksQuorum, tallyOf, type PaxosLines, type PaxosScene } from './scene.ts';

@@ -1,6 +1,6 @@
 /** What Why? adds to the notes of Paxos. */
 import type { Language } from '#model/language.ts';
-import { cellsAt, type Reasons } from '#model/story.ts';
+import { cellsAt, type Reasons } from '#model/story/story.ts';
 import type { NoteParams } from '#protocols/paxos/node/notes.ts';
 import { paxosReasonStrings } from '#protocols/paxos/strings/en-reasons.ts';
 

@@ -1,5 +1,5 @@
 /** What a restarted Paxos server keeps, loses and forgets, and what it does next. */
-import type { Recovery, Restart } from '#model/story.ts';
+import type { Recovery, Restart } from '#model/story/story.ts';
 import {
   EMPTY_DISK,
   type Durable,

@@ -1,7 +1,7 @@
 /** What the lines of Paxos's story read from an event. */
 import type { NodeId } from '#model/protocol.ts';
 import { contactsOf } from '#model/reach.ts';
-import type { Scene, RoundTable, Tally } from '#model/story.ts';
+import type { Scene, RoundTable, Tally } from '#model/story/story.ts';
 import type { World } from '#model/world.ts';
 import type { NoteParams } from '#protocols/paxos/node/notes.ts';
 import { isQuorum, type Phase, type Roles } from '#protocols/paxos/node/roles.ts';

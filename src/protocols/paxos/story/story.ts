@@ -1,6 +1,6 @@
 /** How the runs of Paxos are narrated in rounds. */
 import { inEachLanguage } from '#model/language.ts';
-import { defineRoundTable } from '#model/story.ts';
+import { defineRoundTable } from '#model/story/story.ts';
 import type { NoteParams } from '#protocols/paxos/node/notes.ts';
 import type { Durable, Message, ServerState } from '#protocols/paxos/node/state.ts';
 import { paxosStoryStrings } from '#protocols/paxos/strings/en-story.ts';

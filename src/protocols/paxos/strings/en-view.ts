@@ -1,6 +1,6 @@
 /** English labels for nodes, messages, panels and the legend. */
 import { capitalise, plural, quantity } from '#base/english.ts';
-import type { Rung } from '#model/panels.ts';
+import type { Rung } from '#model/panels/panels.ts';
 import type { NodeId } from '#model/protocol.ts';
 import type { LegendMark } from '#model/view.ts';
 import type { rolesOf } from '#protocols/paxos/node/roles.ts';

@@ -2,7 +2,7 @@
  * The main picture of Paxos: what each server has promised, accepted and learned. The cells show only what the server
  * itself knows. The conclusion below them says what is chosen.
  */
-import type { Conclusion, TableCell, TablePanel, TableRow } from '#model/panels.ts';
+import type { Conclusion, TableCell, TablePanel, TableRow } from '#model/panels/panels.ts';
 import type { NodeId } from '#model/protocol.ts';
 import type { Roles } from '#protocols/paxos/node/roles.ts';
 import type { ViewStrings } from '#protocols/paxos/strings/en-view.ts';

@@ -3,8 +3,8 @@
  * learners. The matrix has one column per ballot, which shows what each promise reports and which value that forces.
  */
 import { at, items } from '#base/sequence.ts';
-import type { GridPanel, LadderPanel, MatrixCell, MatrixPanel, MatrixRow } from '#model/panels.ts';
-import type { Panel, Rung, Statement, TableCell, TablePanel } from '#model/panels.ts';
+import type { GridPanel, LadderPanel, MatrixCell, MatrixPanel, MatrixRow } from '#model/panels/panels.ts';
+import type { Panel, Rung, Statement, TableCell, TablePanel } from '#model/panels/panels.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { ballotLabel } from '#protocols/shared/ballots/node/ballot.ts';
 import { latestOf, memoryOf } from '#protocols/shared/kit/verify/records.ts';

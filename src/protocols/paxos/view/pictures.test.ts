@@ -1,7 +1,7 @@
 /** The stage and the panels show what a scenario is about. */
 import { expect, test } from 'vitest';
 import type { Branch } from '#app/run/branch.ts';
-import type { TablePanel } from '#model/panels.ts';
+import type { TablePanel } from '#model/panels/panels.ts';
 import { recentMoments, type StageView } from '#model/stage-view.ts';
 import { parsePlan } from '#model/text.ts';
 import paxos from '#protocols/paxos/index.ts';

@@ -1,4 +1,4 @@
-import type { Tone } from '#model/panels.ts';
+import type { Tone } from '#model/panels/panels.ts';
 import { leads } from '#protocols/paxos/node/leader.ts';
 import type { ServerState } from '#protocols/paxos/node/state.ts';
 

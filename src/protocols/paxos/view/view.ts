@@ -3,7 +3,7 @@
  * texts come from a string table.
  */
 import type { ProtocolPlugin } from '#model/plugin.ts';
-import type { Field } from '#model/panels.ts';
+import type { Field } from '#model/panels/panels.ts';
 import type { NodeView, View } from '#model/view.ts';
 import { ballotLabel, ballotText, type Ballot } from '#protocols/shared/ballots/node/ballot.ts';
 import { diskOf, memoryOf } from '#protocols/shared/kit/verify/records.ts';

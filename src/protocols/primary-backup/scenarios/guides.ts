@@ -1,5 +1,5 @@
 /** The scripts of the guides. Their sentences are in `strings/en-guides.ts`. */
-import { defineGuides } from '#model/guide-script.ts';
+import { defineGuides } from '#model/story/guide-script.ts';
 import { guideStrings } from '#protocols/primary-backup/strings/en-guides.ts';
 
 const PROMOTED = 'note promoted';

@@ -2,7 +2,7 @@
 import type { Language } from '#model/language.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { contactsOf, reaches, runningAmong } from '#model/reach.ts';
-import type { Prediction } from '#model/story.ts';
+import type { Prediction } from '#model/story/story.ts';
 import type { Scenario } from '#model/trace.ts';
 import { ownReadOnly } from '#protocols/primary-backup/node/presets.ts';
 import type { Policy, ServerState } from '#protocols/primary-backup/node/state.ts';

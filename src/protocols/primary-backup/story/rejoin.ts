@@ -1,5 +1,5 @@
 /** What a server discarded when the operator made it a replica again. */
-import type { EndOfRun, Statement } from '#model/conclusion.ts';
+import type { EndOfRun, Statement } from '#model/story/conclusion.ts';
 import type { Language } from '#model/language.ts';
 import { commandText } from '#model/strings/en-phrases.ts';
 import type { Message } from '#protocols/primary-backup/node/messages.ts';

@@ -1,7 +1,7 @@
 /** How primary-backup runs are told in rounds. Notable notes that are not listed here are told by their titles. */
 import { inEachLanguage } from '#model/language.ts';
 import type { NodeId } from '#model/protocol.ts';
-import { defineRoundTable, type Scene, type RoundTable } from '#model/story.ts';
+import { defineRoundTable, type Scene, type RoundTable } from '#model/story/story.ts';
 import type { Message } from '#protocols/primary-backup/node/messages.ts';
 import type { ServerNotes } from '#protocols/primary-backup/node/notes.ts';
 import type { Durable, ServerState } from '#protocols/primary-backup/node/state.ts';

@@ -1,5 +1,5 @@
 /** What became of each write, judged by the log of the server that was promoted last. */
-import type { EndOfRun, Summary } from '#model/conclusion.ts';
+import type { EndOfRun, Summary } from '#model/story/conclusion.ts';
 import type { Language } from '#model/language.ts';
 import type { NodeId, OpId } from '#model/protocol.ts';
 import type { Message } from '#protocols/primary-backup/node/messages.ts';

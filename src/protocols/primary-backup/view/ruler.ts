@@ -1,7 +1,7 @@
 /** The main picture: every server's log on one ruler, and what a failover would lose. */
 import { items } from '#base/sequence.ts';
-import type { LogRulerEntry } from '#model/log-ruler.ts';
-import type { LogRulerPanel, Statement, Tone } from '#model/panels.ts';
+import type { LogRulerEntry } from '#model/panels/log-ruler.ts';
+import type { LogRulerPanel, Statement, Tone } from '#model/panels/panels.ts';
 import type { NodeId, Plain } from '#model/protocol.ts';
 import { isKeyValue, keyValueLabel, keyValueText } from '#protocols/shared/client/node/key-value.ts';
 import { latestOf, memoryOf } from '#protocols/shared/kit/verify/records.ts';

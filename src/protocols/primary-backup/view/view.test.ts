@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { LogRulerPanel } from '#model/panels.ts';
+import type { LogRulerPanel } from '#model/panels/panels.ts';
 import { formSettings } from '#model/presets.ts';
 import { parsePlan } from '#model/text.ts';
 import plugin from '#protocols/primary-backup/index.ts';

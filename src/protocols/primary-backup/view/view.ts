@@ -1,6 +1,6 @@
 /** How servers, clients and messages are shown, the commands in their menus, and the tables of the State tab. */
 import { toObject } from '#base/key-table.ts';
-import type { Field, TablePanel } from '#model/panels.ts';
+import type { Field, TablePanel } from '#model/panels/panels.ts';
 import type { Plain } from '#model/protocol.ts';
 import type { MessageView, NodeView, View } from '#model/view.ts';
 import type { NodeRecord } from '#model/world.ts';

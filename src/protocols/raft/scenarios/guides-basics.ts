@@ -1,5 +1,5 @@
 /** Raft's guides to log replication, leader failure and split votes. */
-import type { GuideScripts } from '#model/guide-script.ts';
+import type { GuideScripts } from '#model/story/guide-script.ts';
 import type { basicTexts } from '#protocols/raft/strings/en-guides-basics.ts';
 
 export const basicScripts: GuideScripts<typeof basicTexts> = {

@@ -1,5 +1,5 @@
 /** The introduction. It is separate so that a first visit loads no other guide. */
-import { defineGuides } from '#model/guide-script.ts';
+import { defineGuides } from '#model/story/guide-script.ts';
 import { raftIntroStrings } from '#protocols/raft/strings/en-guides-intro.ts';
 
 export const introGuides = defineGuides(raftIntroStrings, {

@@ -1,5 +1,5 @@
 /** Raft's guides to pre-votes, leases and leadership transfer. */
-import type { GuideScripts } from '#model/guide-script.ts';
+import type { GuideScripts } from '#model/story/guide-script.ts';
 import type { leadershipTexts } from '#protocols/raft/strings/en-guides-leadership.ts';
 
 export const leadershipScripts: GuideScripts<typeof leadershipTexts> = {

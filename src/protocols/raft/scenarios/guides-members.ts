@@ -1,5 +1,5 @@
 /** Raft's guides to membership changes. */
-import type { GuideScripts } from '#model/guide-script.ts';
+import type { GuideScripts } from '#model/story/guide-script.ts';
 import type { memberTexts } from '#protocols/raft/strings/en-guides-members.ts';
 
 export const memberScripts: GuideScripts<typeof memberTexts> = {

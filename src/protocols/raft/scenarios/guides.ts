@@ -1,5 +1,5 @@
 /** All of Raft's guides. Their texts are in `strings/en-guides*.ts`. */
-import { defineGuides } from '#model/guide-script.ts';
+import { defineGuides } from '#model/story/guide-script.ts';
 import { raftGuideStrings } from '#protocols/raft/strings/en-guides.ts';
 import { basicScripts } from './guides-basics.ts';
 import { leadershipScripts } from './guides-leadership.ts';

@@ -1,5 +1,5 @@
 /** The parts of Raft's stories. The times follow the plans in `scenarios/stories.ts`. */
-import type { Chapter } from '#model/story.ts';
+import type { Chapter } from '#model/story/story.ts';
 import type { NoteParams } from '#protocols/raft/node/notes.ts';
 import type { RaftStoryStrings } from '#protocols/raft/strings/en-story.ts';
 

@@ -1,5 +1,5 @@
 /** Concludes a run in which leaders keep being deposed, for example by a removed server (§4.2.3). */
-import type { AskedQuestion, EndOfRun, Statement, Summary } from '#model/conclusion.ts';
+import type { AskedQuestion, EndOfRun, Statement, Summary } from '#model/story/conclusion.ts';
 import type { Language } from '#model/language.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { contactsOf } from '#model/reach.ts';

@@ -2,7 +2,7 @@
 import { joinSentences } from '#base/prose.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { contactsOf } from '#model/reach.ts';
-import type { Line } from '#model/story.ts';
+import type { Line } from '#model/story/story.ts';
 import type { Moment } from '#model/world.ts';
 import { isQuorum, isVoter } from '#protocols/raft/node/configuration.ts';
 import { lastIndex } from '#protocols/raft/node/log.ts';

@@ -1,5 +1,5 @@
 /** The event that each scenario of Raft exists to show, after those that lead up to it. */
-import type { MainEvent } from '#model/story.ts';
+import type { MainEvent } from '#model/story/story.ts';
 
 export const RAFT_MAIN_EVENTS: { readonly [scenario: string]: MainEvent } = {
   'election-and-write': 'note committed index=2',

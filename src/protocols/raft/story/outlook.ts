@@ -2,7 +2,7 @@
 import type { Language } from '#model/language.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { runningAmong } from '#model/reach.ts';
-import type { Prediction } from '#model/story.ts';
+import type { Prediction } from '#model/story/story.ts';
 import type { Scenario } from '#model/trace.ts';
 import type { World } from '#model/world.ts';
 import { initialConfig, mayCampaign, sameNodes } from '#protocols/raft/node/configuration.ts';

@@ -1,6 +1,6 @@
 /** What Why? adds to the notes of Raft. */
 import type { Language } from '#model/language.ts';
-import { cellsAt, type Reasons } from '#model/story.ts';
+import { cellsAt, type Reasons } from '#model/story/story.ts';
 import type { NoteParams } from '#protocols/raft/node/notes.ts';
 import { raftReasonStrings } from '#protocols/raft/strings/en-reasons.ts';
 

@@ -2,7 +2,7 @@
 import { joinSentences } from '#base/prose.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { reaches } from '#model/reach.ts';
-import type { Line } from '#model/story.ts';
+import type { Line } from '#model/story/story.ts';
 import { isOverdue } from '#model/world.ts';
 import { entryAt, entryText, lastIndex, termAt } from '#protocols/raft/node/log.ts';
 import type { NoteParams } from '#protocols/raft/node/notes.ts';

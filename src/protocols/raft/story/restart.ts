@@ -1,5 +1,5 @@
 /** What a restarted Raft server keeps, loses and forgets, and what it does next. */
-import type { Recovery, Restart } from '#model/story.ts';
+import type { Recovery, Restart } from '#model/story/story.ts';
 import type { Durable, Message, ServerState } from '#protocols/raft/node/state.ts';
 import { lastIndex, termAt } from '#protocols/raft/node/log.ts';
 import type { RestartStrings } from '#protocols/shared/kit/strings/en-restart.ts';

@@ -1,6 +1,6 @@
 /** What the lines of Raft's story read from an event. */
 import type { NodeId } from '#model/protocol.ts';
-import type { Scene, RoundTable, Tally } from '#model/story.ts';
+import type { Scene, RoundTable, Tally } from '#model/story/story.ts';
 import { entryText, termAt } from '#protocols/raft/node/log.ts';
 import type { NoteParams } from '#protocols/raft/node/notes.ts';
 import type { Durable, Entry, Message, ServerState } from '#protocols/raft/node/state.ts';

@@ -1,5 +1,5 @@
 /** Concludes a membership change that lacks its majority. A server uses a configuration before it is committed (§4.1). */
-import type { EndOfRun, Statement } from '#model/conclusion.ts';
+import type { EndOfRun, Statement } from '#model/story/conclusion.ts';
 import type { Language } from '#model/language.ts';
 import { contactsOf, runningAmong } from '#model/reach.ts';
 import { halves, majority } from '#protocols/raft/node/configuration.ts';

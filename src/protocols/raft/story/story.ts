@@ -1,6 +1,6 @@
 /** How Raft's runs are narrated in rounds. */
 import { inEachLanguage } from '#model/language.ts';
-import { defineRoundTable } from '#model/story.ts';
+import { defineRoundTable } from '#model/story/story.ts';
 import type { NoteParams } from '#protocols/raft/node/notes.ts';
 import type { Durable, Message, ServerState } from '#protocols/raft/node/state.ts';
 import { raftStoryStrings } from '#protocols/raft/strings/en-story.ts';

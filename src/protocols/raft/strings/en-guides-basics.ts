@@ -1,5 +1,5 @@
 /** The English texts of Raft's guides to log replication, leader failure and split votes. */
-import type { GuideTextTable } from '#model/guide-script.ts';
+import type { GuideTextTable } from '#model/story/guide-script.ts';
 
 export const basicTexts = {
   replication: {

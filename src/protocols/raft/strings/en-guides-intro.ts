@@ -1,5 +1,5 @@
 /** The English texts of the introduction. Its logic is in `scenarios/guides-intro.ts`. */
-import type { GuideTextTable } from '#model/guide-script.ts';
+import type { GuideTextTable } from '#model/story/guide-script.ts';
 import { defineStrings } from '#model/language.ts';
 
 export const en = {

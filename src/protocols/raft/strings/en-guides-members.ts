@@ -1,5 +1,5 @@
 /** The English texts of Raft's guides to membership changes. */
-import type { GuideTextTable } from '#model/guide-script.ts';
+import type { GuideTextTable } from '#model/story/guide-script.ts';
 import { SWITCH_RULE_ON } from '#protocols/shared/kit/strings/en-guides.ts';
 
 export const memberTexts = {

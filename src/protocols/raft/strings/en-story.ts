@@ -1,7 +1,7 @@
 /** The English sentences of Raft's rounds. The table that uses them is in `story/`. */
 import { defineStrings } from '#model/language.ts';
 import type { NodeId } from '#model/protocol.ts';
-import type { Tally } from '#model/story.ts';
+import type { Tally } from '#model/story/story.ts';
 import { commandText, does, nodeList, shortList, writeList } from '#model/strings/en-phrases.ts';
 import type { Configuration, Entry } from '#protocols/raft/node/state.ts';
 import { isProvisional } from '#protocols/shared/client/node/machine.ts';

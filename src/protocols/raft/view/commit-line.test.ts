@@ -1,6 +1,6 @@
 /** The line under the logs must not present one leader's commit index as a fact about the cluster. */
 import { expect, test } from 'vitest';
-import type { LogPanel } from '#model/panels.ts';
+import type { LogPanel } from '#model/panels/panels.ts';
 import { parsePlan } from '#model/text.ts';
 import raft from '#protocols/raft/index.ts';
 import { playedBranch } from '#testing/played-branch.ts';

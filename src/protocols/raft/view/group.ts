@@ -1,5 +1,5 @@
 /** The view that a protocol imports when it uses Raft as its log. */
-import type { LogPanel } from '#model/panels.ts';
+import type { LogPanel } from '#model/panels/panels.ts';
 import { legendOfGroup, type CommandTexts, type GroupView } from '#protocols/shared/kit/view/group.ts';
 import type { RaftObserved } from '#protocols/raft/verify/observer.ts';
 import type { RaftMoment, RaftRecord } from '#protocols/raft/verify/records.ts';

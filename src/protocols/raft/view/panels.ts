@@ -1,6 +1,6 @@
 /** Raft's panels: the log grid with its commit line, follower progress, sessions and state machines. */
 import { toObject } from '#base/key-table.ts';
-import type { LogCell, LogPanel, LogRow, Panel, TablePanel, Tone } from '#model/panels.ts';
+import type { LogCell, LogPanel, LogRow, Panel, TablePanel, Tone } from '#model/panels/panels.ts';
 import { ruleOn } from '#protocols/raft/node/rules.ts';
 import { keyValueLabel, type KeyValueCommand } from '#protocols/shared/client/node/key-value.ts';
 import type { NodeId } from '#model/protocol.ts';

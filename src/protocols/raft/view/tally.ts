@@ -1,6 +1,6 @@
 /** Counts votes, copies or replies, for the stage and the rounds. */
 import type { Env, NodeId } from '#model/protocol.ts';
-import type { Tally } from '#model/story.ts';
+import type { Tally } from '#model/story/story.ts';
 import { halves, majority } from '#protocols/raft/node/configuration.ts';
 import { lastIndex } from '#protocols/raft/node/log.ts';
 import type { Configuration, ServerState } from '#protocols/raft/node/state.ts';

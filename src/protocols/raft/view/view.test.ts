@@ -2,7 +2,7 @@
 import { checkMoment, initialCheckState } from '#checks/properties.ts';
 import { play } from '#kernel/replay.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
-import type { LogPanel, TablePanel } from '#model/panels.ts';
+import type { LogPanel, TablePanel } from '#model/panels/panels.ts';
 import type { Moment } from '#model/world.ts';
 import { expect, test } from 'vitest';
 import { englishView } from '#protocols/raft/strings/en-view.ts';

@@ -1,6 +1,6 @@
 /** Raft's view: the role and votes of each node, and the labels on messages. */
 import { toObject } from '#base/key-table.ts';
-import type { Field } from '#model/panels.ts';
+import type { Field } from '#model/panels/panels.ts';
 import type { NodeView, View } from '#model/view.ts';
 import type { CommandTexts } from '#protocols/shared/kit/view/group.ts';
 import { downNode, titled, viewOf } from '#protocols/shared/kit/view/view.ts';

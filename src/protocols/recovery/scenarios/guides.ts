@@ -1,5 +1,5 @@
 /** The scripts of the guides. Their texts are in `strings/en-guides.ts`. */
-import { defineGuides } from '#model/guide-script.ts';
+import { defineGuides } from '#model/story/guide-script.ts';
 import { recoveryGuideStrings } from '#protocols/recovery/strings/en-guides.ts';
 
 const KEEP_LOG = [930, 1930, 2930].map((time) => `at ${time} request n1 restore wal=keep`).join('; ');

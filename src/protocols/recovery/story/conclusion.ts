@@ -8,7 +8,7 @@ import {
   type EndOfRun,
   type Rank,
   type Statement,
-} from '#model/conclusion.ts';
+} from '#model/story/conclusion.ts';
 import type { Language } from '#model/language.ts';
 import type { Query } from '#protocols/recovery/node/queries.ts';
 import { archiveOf } from '#protocols/recovery/node/settings.ts';

@@ -1,7 +1,7 @@
 /** How backups and recoveries are narrated in rounds. */
-import { keyValueAccesses, type AccessesOf } from '#model/accesses.ts';
+import { keyValueAccesses, type AccessesOf } from '#model/story/accesses.ts';
 import { inEachLanguage } from '#model/language.ts';
-import { defineRoundTable, type Chapter, type Scene, type RoundTable } from '#model/story.ts';
+import { defineRoundTable, type Chapter, type Scene, type RoundTable } from '#model/story/story.ts';
 import type { NoteParams } from '#protocols/recovery/node/notes.ts';
 import type { Durable, Message, ServerState } from '#protocols/recovery/node/state.ts';
 import { recoveryStoryStrings, type RecoveryStoryStrings } from '#protocols/recovery/strings/en-story.ts';

@@ -1,5 +1,5 @@
 /** The experiments that a recovery run suggests. Those that a server's card lacks are left out later. */
-import type { EndOfRun, Suggestion } from '#model/conclusion.ts';
+import type { EndOfRun, Suggestion } from '#model/story/conclusion.ts';
 import type { Language } from '#model/language.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { reaches } from '#model/reach.ts';

@@ -1,7 +1,7 @@
 /** English texts of the servers, the messages, the picture and the report. */
 import { joinList, plural, quantity } from '#base/english.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
-import type { RecoveryItem } from '#model/recovery-chart.ts';
+import type { RecoveryItem } from '#model/panels/recovery-chart.ts';
 import type { Rejection } from '#protocols/recovery/node/notes.ts';
 import type {
   Backup,

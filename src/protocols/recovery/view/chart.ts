@@ -2,9 +2,9 @@
 import { keyCount } from '#base/key-table.ts';
 import { joinSentences } from '#base/prose.ts';
 import { at, items } from '#base/sequence.ts';
-import type { Panel, Statement } from '#model/panels.ts';
+import type { Panel, Statement } from '#model/panels/panels.ts';
 import type { Millis } from '#model/protocol.ts';
-import type { RecoveryChart, RecoveryItem } from '#model/recovery-chart.ts';
+import type { RecoveryChart, RecoveryItem } from '#model/panels/recovery-chart.ts';
 import { statement } from '#protocols/shared/kit/view/panels.ts';
 import type { Archive } from '#protocols/recovery/node/state.ts';
 import { megabytesOf } from '#protocols/recovery/node/wal.ts';

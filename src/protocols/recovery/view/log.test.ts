@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Branch } from '#app/run/branch.ts';
-import type { LogRulerPanel, RecoveryPanel } from '#model/panels.ts';
+import type { LogRulerPanel, RecoveryPanel } from '#model/panels/panels.ts';
 import { parsePlan, printPlan } from '#model/text.ts';
 import recovery from '#protocols/recovery/index.ts';
 import type { Observed } from '#protocols/recovery/verify/observed.ts';

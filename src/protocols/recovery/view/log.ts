@@ -1,8 +1,8 @@
 /** The main picture: the backup, the archive, the servers' logs and the lost writes, on one ruler of log positions. */
 import { valueAt } from '#base/key-table.ts';
 import { at, items } from '#base/sequence.ts';
-import type { LogRulerEntry } from '#model/log-ruler.ts';
-import type { LogRulerPanel } from '#model/panels.ts';
+import type { LogRulerEntry } from '#model/panels/log-ruler.ts';
+import type { LogRulerPanel } from '#model/panels/panels.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { latestOf } from '#protocols/shared/kit/verify/records.ts';
 import { statement } from '#protocols/shared/kit/view/panels.ts';

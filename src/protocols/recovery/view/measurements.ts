@@ -2,7 +2,7 @@
 import { keyCount, toObject } from '#base/key-table.ts';
 import { joinSentences } from '#base/prose.ts';
 import { items } from '#base/sequence.ts';
-import type { Tone } from '#model/panels.ts';
+import type { Tone } from '#model/panels/panels.ts';
 import type { Measurements } from '#model/plugin.ts';
 import type { Millis, OpId, Plain } from '#model/protocol.ts';
 import { isLinkOpen } from '#model/reach.ts';

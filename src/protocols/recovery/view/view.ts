@@ -1,7 +1,7 @@
 /** The appearance of the servers and their messages, the operator's menu, and the panels. */
 import { toObject } from '#base/key-table.ts';
 import { joinPhrases } from '#base/prose.ts';
-import type { Panel } from '#model/panels.ts';
+import type { Panel } from '#model/panels/panels.ts';
 import type { NodeView, View } from '#model/view.ts';
 import type { NodeRecord } from '#model/world.ts';
 import { clientView } from '#protocols/shared/client/view/view.ts';

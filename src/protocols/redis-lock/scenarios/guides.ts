@@ -1,5 +1,5 @@
 /** The guides for the lock on a single Redis master. Their texts are in `strings/en-guides.ts`. */
-import { defineGuides } from '#model/guide-script.ts';
+import { defineGuides } from '#model/story/guide-script.ts';
 import { redisLockGuideStrings } from '#protocols/redis-lock/strings/en-guides.ts';
 
 export const redisLockGuides = defineGuides(redisLockGuideStrings, {

@@ -1,5 +1,5 @@
 /** The Redis lock's additions to the lock view: the keys on the master and replicas, and the replication messages. */
-import type { Panel } from '#model/panels.ts';
+import type { Panel } from '#model/panels/panels.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { showLockValue } from '#protocols/shared/redis/strings/lock-value.ts';
 import { tablePanel } from '#protocols/shared/kit/view/panels.ts';

@@ -2,7 +2,7 @@
  * The guides for Redlock: one for each question in the debate between Martin Kleppmann and Salvatore Sanfilippo, the
  * author of Redis. Their texts are in `strings/en-guides.ts`.
  */
-import { defineGuides } from '#model/guide-script.ts';
+import { defineGuides } from '#model/story/guide-script.ts';
 import { redlockGuideStrings } from '#protocols/redlock/strings/en-guides.ts';
 
 export const redlockGuides = defineGuides(redlockGuideStrings, {

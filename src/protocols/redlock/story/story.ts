@@ -1,5 +1,5 @@
 /** How Redlock's runs are narrated in rounds. */
-import type { Tally } from '#model/story.ts';
+import type { Tally } from '#model/story/story.ts';
 import { NOTES, type RestartNotes } from '#protocols/redlock/node/notes.ts';
 import { restartStoryStrings } from '#protocols/redlock/strings/en-story.ts';
 import { lockServers } from '#protocols/shared/locks/node/cluster.ts';

@@ -2,7 +2,7 @@
  * Redlock's additions to the lock view: each client's attempts, the key on each master, and how many masters have a
  * holder's key.
  */
-import type { Panel } from '#model/panels.ts';
+import type { Panel } from '#model/panels/panels.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { tablePanel } from '#protocols/shared/kit/view/panels.ts';
 import { isGranted, isInForce } from '#protocols/shared/locks/verify/ledger.ts';

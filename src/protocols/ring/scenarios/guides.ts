@@ -1,5 +1,5 @@
 /** The guides for the hash ring. Their texts are in `strings/en-guides.ts`. */
-import { defineGuides } from '#model/guide-script.ts';
+import { defineGuides } from '#model/story/guide-script.ts';
 import { ringGuideStrings } from '#protocols/ring/strings/en-guides.ts';
 
 export const ringGuides = defineGuides(ringGuideStrings, {

@@ -1,6 +1,6 @@
 /** Golden transcripts of the main scenarios: commands, explanations and the final state of every server. */
 import type { Moment, World } from '#model/world.ts';
-import type { Panel } from '#model/panels.ts';
+import type { Panel } from '#model/panels/panels.ts';
 import { golden } from '#testing/datadriven.ts';
 import { scenarioPlayer } from '#testing/scenario-player.ts';
 import { readdirSync } from 'node:fs';

@@ -9,11 +9,11 @@ import {
   type Statement,
   type Suggestion,
   type Summary,
-} from '#model/conclusion.ts';
+} from '#model/story/conclusion.ts';
 import type { Language } from '#model/language.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { contactsOf, runningAmong } from '#model/reach.ts';
-import type { Prediction } from '#model/story.ts';
+import type { Prediction } from '#model/story/story.ts';
 import { commandText } from '#model/strings/en-phrases.ts';
 import { serverStatusStrings } from '#model/strings/en-server-status.ts';
 import { identify } from '#model/wording.ts';

@@ -3,7 +3,7 @@ import { toObject, valueAt } from '#base/key-table.ts';
 import { joinSentences } from '#base/prose.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { reaches } from '#model/reach.ts';
-import type { Line } from '#model/story.ts';
+import type { Line } from '#model/story/story.ts';
 import { digestOf, operationOf } from '#protocols/ring/node/items.ts';
 import type { NoteParams } from '#protocols/ring/node/notes.ts';
 import { conflicts } from '#protocols/ring/node/settings.ts';

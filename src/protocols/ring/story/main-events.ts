@@ -1,5 +1,5 @@
 /** The event that each scenario of the ring exists to show, after those that lead up to it. */
-import type { MainEvent } from '#model/story.ts';
+import type { MainEvent } from '#model/story/story.ts';
 
 export const RING_MAIN_EVENTS: { readonly [scenario: string]: MainEvent } = {
   'clockwise-write': 'note write-done n3',

@@ -3,7 +3,7 @@ import { valueAt } from '#base/key-table.ts';
 import { joinSentences } from '#base/prose.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { reaches } from '#model/reach.ts';
-import type { Line, Reply } from '#model/story.ts';
+import type { Line, Reply } from '#model/story/story.ts';
 import { statusOf, versionOf } from '#protocols/ring/node/membership.ts';
 import type { RingStoryStrings } from '#protocols/ring/strings/en-story.ts';
 import { countMoves } from '#protocols/ring/view/moves.ts';

@@ -4,7 +4,7 @@ import type { Language } from '#model/language.ts';
 import type { NodeId, OpId } from '#model/protocol.ts';
 import { contactsOf, runningAmong } from '#model/reach.ts';
 import { mentionedAmong } from '#model/roster.ts';
-import type { Prediction } from '#model/story.ts';
+import type { Prediction } from '#model/story/story.ts';
 import type { Scenario } from '#model/trace.ts';
 import type { World } from '#model/world.ts';
 import { isAdmin, isRingCommand, isWrite } from '#protocols/ring/node/commands.ts';

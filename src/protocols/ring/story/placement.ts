@@ -1,6 +1,6 @@
 /** What a conclusion says about all keys together: what the latest change moved, and which copies are missing. */
 import { joinSentences } from '#base/prose.ts';
-import type { EndOfRun, Statement } from '#model/conclusion.ts';
+import type { EndOfRun, Statement } from '#model/story/conclusion.ts';
 import type { Language } from '#model/language.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { contactsOf, runningAmong } from '#model/reach.ts';

@@ -1,5 +1,5 @@
 /** Says whether the last request had its quorum, if some replicas did not respond. */
-import { requestInFocus, type EndOfRun, type Statement } from '#model/conclusion.ts';
+import { requestInFocus, type EndOfRun, type Statement } from '#model/story/conclusion.ts';
 import type { Language } from '#model/language.ts';
 import type { Operation } from '#model/operation.ts';
 import { contactsOf } from '#model/reach.ts';

@@ -1,7 +1,7 @@
 /** The lines of the ring's story about reads, read repair and a coordinator's timeouts. */
 import { joinSentences } from '#base/prose.ts';
 import type { NodeId, OpId } from '#model/protocol.ts';
-import type { Line } from '#model/story.ts';
+import type { Line } from '#model/story/story.ts';
 import type { NoteParams } from '#protocols/ring/node/notes.ts';
 import { quorumOf } from '#protocols/ring/node/settings.ts';
 import type { RingStoryStrings } from '#protocols/ring/strings/en-story.ts';

@@ -1,6 +1,6 @@
 /** What Why? adds to the notes of the ring. */
 import type { Language } from '#model/language.ts';
-import { cellsAt, type Reasons } from '#model/story.ts';
+import { cellsAt, type Reasons } from '#model/story/story.ts';
 import type { NoteParams } from '#protocols/ring/node/notes.ts';
 import { ringReasonStrings } from '#protocols/ring/strings/en-reasons.ts';
 

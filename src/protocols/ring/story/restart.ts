@@ -1,7 +1,7 @@
 /** What a restarted server of the ring keeps, loses and forgets, and what it does next. */
 import { canonical } from '#base/fingerprint.ts';
 import { toObject, valueAt } from '#base/key-table.ts';
-import type { Recovery, Restart } from '#model/story.ts';
+import type { Recovery, Restart } from '#model/story/story.ts';
 import type { Durable, Message, Slots, ServerState } from '#protocols/ring/node/state.ts';
 import { countHints } from '#protocols/ring/node/store.ts';
 import { changedItems } from '#protocols/ring/verify/copies.ts';

@@ -1,6 +1,6 @@
 /** What the lines of the ring's story read from an event. */
 import type { NodeId, OpId } from '#model/protocol.ts';
-import type { Scene, RoundTable, Tally } from '#model/story.ts';
+import type { Scene, RoundTable, Tally } from '#model/story/story.ts';
 import type { NoteParams } from '#protocols/ring/node/notes.ts';
 import { routesOf, type Routes } from '#protocols/ring/node/routes.ts';
 import { numberSetting, quorumOf } from '#protocols/ring/node/settings.ts';

@@ -1,7 +1,7 @@
 /** How the ring's runs are narrated in rounds. */
-import { keyValueAccesses, type AccessesOf } from '#model/accesses.ts';
+import { keyValueAccesses, type AccessesOf } from '#model/story/accesses.ts';
 import { inEachLanguage } from '#model/language.ts';
-import { defineRoundTable } from '#model/story.ts';
+import { defineRoundTable } from '#model/story/story.ts';
 import { isWrite } from '#protocols/ring/node/commands.ts';
 import type { NoteParams } from '#protocols/ring/node/notes.ts';
 import type { Durable, Message, ServerState } from '#protocols/ring/node/state.ts';

@@ -1,6 +1,6 @@
 /** What a conclusion says about the versions of the user's key: where they are, and whether they conflict. */
 import { valueAt } from '#base/key-table.ts';
-import type { EndOfRun, Statement } from '#model/conclusion.ts';
+import type { EndOfRun, Statement } from '#model/story/conclusion.ts';
 import type { Language } from '#model/language.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { mergedItem, operationOf } from '#protocols/ring/node/items.ts';

@@ -1,7 +1,7 @@
 /** The lines of the ring's story about coordinating a write. */
 import { joinSentences } from '#base/prose.ts';
 import type { NodeId, OpId } from '#model/protocol.ts';
-import type { Line } from '#model/story.ts';
+import type { Line } from '#model/story/story.ts';
 import { isWrite } from '#protocols/ring/node/commands.ts';
 import { operationOf } from '#protocols/ring/node/items.ts';
 import type { NoteParams } from '#protocols/ring/node/notes.ts';

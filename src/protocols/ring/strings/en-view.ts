@@ -1,6 +1,6 @@
 /** English labels for nodes, messages and panels. */
 import { plural, quantity } from '#base/english.ts';
-import type { RingKey } from '#model/panels.ts';
+import type { RingKey } from '#model/panels/panels.ts';
 import { commandText } from '#protocols/ring/node/commands.ts';
 import { answerOf, type Item } from '#protocols/shared/conflicts/node/items.ts';
 import { versionOf } from '#protocols/ring/node/membership.ts';

@@ -3,7 +3,7 @@ import { valueAt } from '#base/key-table.ts';
 import { cachedPerObject } from '#base/maps.ts';
 import type { Env, NodeId } from '#model/protocol.ts';
 import { contactsOf, reaches, runningAmong } from '#model/reach.ts';
-import type { CopyState, KeyColumn, KeyCopy } from '#model/server-ring.ts';
+import type { CopyState, KeyColumn, KeyCopy } from '#model/panels/server-ring.ts';
 import { mergedItem, operationOf } from '#protocols/ring/node/items.ts';
 import { statusOf } from '#protocols/ring/node/membership.ts';
 import { allReplicasOf, positionOf, type Replicas } from '#protocols/ring/node/routes.ts';

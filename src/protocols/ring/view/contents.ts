@@ -1,6 +1,6 @@
 /** The data that the ring's panels share. */
 import { toObject, valueAt } from '#base/key-table.ts';
-import type { RingKey } from '#model/panels.ts';
+import type { RingKey } from '#model/panels/panels.ts';
 import type { Env } from '#model/protocol.ts';
 import type { Moment } from '#model/world.ts';
 import { answerOf, sameItem } from '#protocols/shared/conflicts/node/items.ts';

@@ -2,7 +2,7 @@
 import { valueAt } from '#base/key-table.ts';
 import { joinClauses } from '#base/prose.ts';
 import type { NodeId } from '#model/protocol.ts';
-import type { Panel, Statement, TableCell } from '#model/panels.ts';
+import type { Panel, Statement, TableCell } from '#model/panels/panels.ts';
 import type { Moment } from '#model/world.ts';
 import { statement } from '#protocols/shared/kit/view/panels.ts';
 import type { RingObserved } from '#protocols/ring/verify/observer.ts';

@@ -2,7 +2,7 @@
 import { keyCount } from '#base/key-table.ts';
 import { joinPhrases } from '#base/prose.ts';
 import type { NodeId } from '#model/protocol.ts';
-import type { RingArc, RingKey, RingOwner, RingPanel, Statement, Tone } from '#model/panels.ts';
+import type { RingArc, RingKey, RingOwner, RingPanel, Statement, Tone } from '#model/panels/panels.ts';
 import { statement } from '#protocols/shared/kit/view/panels.ts';
 import { memoryOf } from '#protocols/ring/verify/records.ts';
 import { statusOf, versionOf } from '#protocols/ring/node/membership.ts';

@@ -1,6 +1,6 @@
 /** The servers on the ring: their tokens, the keys on each, and the keys that a join or leave moves. */
 import type { NodeId } from '#model/protocol.ts';
-import type { CopiesOption, KeyColumn, RingChange, RingSeat, ServerRing } from '#model/server-ring.ts';
+import type { CopiesOption, KeyColumn, RingChange, RingSeat, ServerRing } from '#model/panels/server-ring.ts';
 import { statusOf } from '#protocols/ring/node/membership.ts';
 import { CIRCLE, positionOf, tokensOf } from '#protocols/ring/node/routes.ts';
 import { foundersIn, numberSetting, positionsIn } from '#protocols/ring/node/settings.ts';

@@ -2,7 +2,7 @@
 import { keyCount, toObject, valueAt } from '#base/key-table.ts';
 import type { Label, ShownValue } from '#model/stage-view.ts';
 import type { Language } from '#model/language.ts';
-import { seatColour } from '#model/server-ring.ts';
+import { seatColour } from '#model/panels/server-ring.ts';
 import type { Clock } from '#model/world.ts';
 import { isClientAnswer, isClientCall } from '#protocols/shared/client/node/wire.ts';
 import { clientMessageLabel, keyValueOperations, type OperationLabels } from '#protocols/shared/client/view/stage.ts';

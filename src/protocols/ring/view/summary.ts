@@ -2,7 +2,7 @@
 import { valueAt } from '#base/key-table.ts';
 import { joinSentences } from '#base/prose.ts';
 import type { NodeId } from '#model/protocol.ts';
-import type { KeyColumn, ServerRing } from '#model/server-ring.ts';
+import type { KeyColumn, ServerRing } from '#model/panels/server-ring.ts';
 import { localTime } from '#model/world.ts';
 import { statusOf, versionOf } from '#protocols/ring/node/membership.ts';
 import { positionOf } from '#protocols/ring/node/routes.ts';

@@ -3,7 +3,7 @@ import { checkMoment, initialCheckState } from '#checks/properties.ts';
 import { play } from '#kernel/replay.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
 import type { Moment } from '#model/world.ts';
-import type { Panel } from '#model/panels.ts';
+import type { Panel } from '#model/panels/panels.ts';
 import { expect, test } from 'vitest';
 import ring from '#protocols/ring/index.ts';
 import { SCENARIO_IDS, type ScenarioId } from '#protocols/ring/scenarios/scenarios.ts';

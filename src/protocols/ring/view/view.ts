@@ -2,7 +2,7 @@
 import { toObject } from '#base/key-table.ts';
 import { joinClauses } from '#base/prose.ts';
 import type { NodeId } from '#model/protocol.ts';
-import type { Field } from '#model/panels.ts';
+import type { Field } from '#model/panels/panels.ts';
 import type { MessageView, NodeView, View } from '#model/view.ts';
 import { clientView } from '#protocols/shared/client/view/view.ts';
 import { messageViews } from '#protocols/shared/kit/view/message-view.ts';

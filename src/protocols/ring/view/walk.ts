@@ -3,7 +3,7 @@ import { valueAt } from '#base/key-table.ts';
 import { joinPhrases } from '#base/prose.ts';
 import type { NodeId, OpId } from '#model/protocol.ts';
 import { reaches } from '#model/reach.ts';
-import type { KeyColumn, KeyCopy, RingWalk, WalkStop } from '#model/server-ring.ts';
+import type { KeyColumn, KeyCopy, RingWalk, WalkStop } from '#model/panels/server-ring.ts';
 import { idsOf } from '#protocols/shared/conflicts/node/items.ts';
 import { allReplicasOf, CIRCLE, positionOf, tokensOf } from '#protocols/ring/node/routes.ts';
 import type { Request } from '#protocols/ring/node/state.ts';

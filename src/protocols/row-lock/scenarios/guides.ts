@@ -1,5 +1,5 @@
 /** The guides for the lock in a database row. Their texts are in `strings/en-guides.ts`. */
-import { defineGuides } from '#model/guide-script.ts';
+import { defineGuides } from '#model/story/guide-script.ts';
 import { rowGuideStrings } from '#protocols/row-lock/strings/en-guides.ts';
 
 export const rowGuides = defineGuides(rowGuideStrings, {

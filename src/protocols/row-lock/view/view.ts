@@ -1,5 +1,5 @@
 /** The database lock's additions to the lock view: the table and the statements. */
-import type { Panel } from '#model/panels.ts';
+import type { Panel } from '#model/panels/panels.ts';
 import { localTime } from '#model/world.ts';
 import { tablePanel } from '#protocols/shared/kit/view/panels.ts';
 import { titled } from '#protocols/shared/kit/view/view.ts';

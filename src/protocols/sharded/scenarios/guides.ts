@@ -2,7 +2,7 @@
  * The guides for the sharded store. Their texts are in `strings/en-guides.ts`. They also play in old links with six
  * servers, so their stops name groups instead of servers.
  */
-import { defineGuides } from '#model/guide-script.ts';
+import { defineGuides } from '#model/story/guide-script.ts';
 import { shardedGuideStrings } from '#protocols/sharded/strings/en-guides.ts';
 
 export const shardedGuides = defineGuides(shardedGuideStrings, {

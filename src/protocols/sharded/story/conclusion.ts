@@ -9,7 +9,7 @@ import {
   type EndOfRun,
   type Statement,
   type Summary,
-} from '#model/conclusion.ts';
+} from '#model/story/conclusion.ts';
 import type { Language } from '#model/language.ts';
 import type { OpId } from '#model/protocol.ts';
 import { commandText } from '#model/strings/en-phrases.ts';

@@ -3,7 +3,7 @@ import { toObject } from '#base/key-table.ts';
 import type { Language } from '#model/language.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { contactsOf, runningAmong } from '#model/reach.ts';
-import type { Prediction } from '#model/story.ts';
+import type { Prediction } from '#model/story/story.ts';
 import type { Scenario } from '#model/trace.ts';
 import { isClientCommand } from '#protocols/sharded/node/commands.ts';
 import { CONTROLLER, liveShards, membersOf, shardOf } from '#protocols/sharded/node/layout.ts';

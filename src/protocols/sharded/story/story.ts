@@ -1,6 +1,6 @@
 /** How the sharded store's runs are narrated in rounds: its moves and transactions, and not the logs underneath. */
 import { inEachLanguage } from '#model/language.ts';
-import { defineRoundTable, type Group, type RoundTable, type Scene } from '#model/story.ts';
+import { defineRoundTable, type Group, type RoundTable, type Scene } from '#model/story/story.ts';
 import { isClientCommand } from '#protocols/sharded/node/commands.ts';
 import { CONTROLLER, shardOf } from '#protocols/sharded/node/layout.ts';
 import { keysIn } from '#protocols/sharded/node/machine.ts';

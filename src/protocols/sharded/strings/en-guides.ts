@@ -1,5 +1,5 @@
 /** The English texts of the guides for the sharded store. Their logic is in `scenarios/guides.ts`. */
-import type { GuideTextTable } from '#model/guide-script.ts';
+import type { GuideTextTable } from '#model/story/guide-script.ts';
 import { defineStrings } from '#model/language.ts';
 import { SWITCH_RULE_ON } from '#protocols/shared/kit/strings/en-guides.ts';
 

@@ -6,7 +6,7 @@ import { items } from '#base/sequence.ts';
 import { apply } from '#kernel/kernel.ts';
 import type { ActionKind } from '#model/actions.ts';
 import type { Choice } from '#model/choice.ts';
-import type { ShardsPanel } from '#model/shards-panel.ts';
+import type { ShardsPanel } from '#model/panels/shards-panel.ts';
 import { parse, parsePlan } from '#model/text.ts';
 import sharded from '#protocols/sharded/index.ts';
 import type { Message } from '#protocols/sharded/node/state.ts';

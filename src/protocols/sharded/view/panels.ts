@@ -1,6 +1,6 @@
 /** The panels: the grid of shards, the placement, groups, shards, configurations, open transactions, and the log of every group. */
 import { toObject } from '#base/key-table.ts';
-import type { LogPanel, Panel, TablePanel } from '#model/panels.ts';
+import type { LogPanel, Panel, TablePanel } from '#model/panels/panels.ts';
 import type { Fact } from '#model/protocol.ts';
 import type { PropertyFailure } from '#model/view.ts';
 import { latestOf } from '#protocols/shared/kit/verify/records.ts';

@@ -4,7 +4,7 @@
  */
 import { toObject } from '#base/key-table.ts';
 import { joinClauses } from '#base/prose.ts';
-import type { RingArc, RingKey, RingOwner, RingPanel, Statement } from '#model/panels.ts';
+import type { RingArc, RingKey, RingOwner, RingPanel, Statement } from '#model/panels/panels.ts';
 import { crc16 } from '#placement/hashes/checksums.ts';
 import { statement } from '#protocols/shared/kit/view/panels.ts';
 import { committedConfig, groupMachines, holdersOf, type ShardedObserved } from '#protocols/sharded/verify/observer.ts';

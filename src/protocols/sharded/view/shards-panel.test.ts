@@ -5,7 +5,7 @@ import { failuresAt } from '#app/plugins/failures.ts';
 import { extend, firstBranch, type Branch } from '#app/run/branch.ts';
 import { play } from '#kernel/replay.ts';
 import { clockSchedulerUntil } from '#kernel/schedule.ts';
-import type { ShardsPanel } from '#model/shards-panel.ts';
+import type { ShardsPanel } from '#model/panels/shards-panel.ts';
 import { parsePlan } from '#model/text.ts';
 import type { Planned, Scenario } from '#model/trace.ts';
 import type { PropertyFailure } from '#model/view.ts';

@@ -3,7 +3,7 @@ import { toObject, valueAt } from '#base/key-table.ts';
 import { getOwn } from '#base/own.ts';
 import { joinClauses, joinPhrases, withLabel } from '#base/prose.ts';
 import { contactsOf, runningAmong } from '#model/reach.ts';
-import type { Remark, ShardCell, ShardKey, ShardRow, ShardsPanel } from '#model/shards-panel.ts';
+import type { Remark, ShardCell, ShardKey, ShardRow, ShardsPanel } from '#model/panels/shards-panel.ts';
 import type { PropertyFailure } from '#model/view.ts';
 import { colourOf, CONTROLLER, liveShards, membersOf, shardOf } from '#protocols/sharded/node/layout.ts';
 import type { Config, GroupId, GroupMachine, Shard, ShardId } from '#protocols/sharded/node/state.ts';

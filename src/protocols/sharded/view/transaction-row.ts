@@ -1,5 +1,5 @@
 /** The last row of the grid of shards, which shows each group's outcome of one transaction. */
-import type { ShardsPanel, TransactionPart } from '#model/shards-panel.ts';
+import type { ShardsPanel, TransactionPart } from '#model/panels/shards-panel.ts';
 import type { PropertyFailure } from '#model/view.ts';
 import type { GroupMachine } from '#protocols/sharded/node/state.ts';
 import type { ViewStrings } from '#protocols/sharded/strings/en-view.ts';

@@ -1,7 +1,7 @@
 /** The sharded store's view: the groups that each server leads, moving shards and message labels. */
 import { toObject } from '#base/key-table.ts';
 import { joinPhrases, withLabel, withRemark } from '#base/prose.ts';
-import type { Field } from '#model/panels.ts';
+import type { Field } from '#model/panels/panels.ts';
 import type { Cluster, NodeView, PropertyFailure, Topics } from '#model/view.ts';
 import { clientView } from '#protocols/shared/client/view/view.ts';
 import type { GroupStatus } from '#protocols/shared/kit/node/group.ts';

@@ -1,5 +1,5 @@
 /** Builds `ProtocolPlugin.measurable` for a protocol whose clients are load generators. */
-import type { LoadSummary, Measurable, QueueModel, TheoryCaveat } from '#model/load.ts';
+import type { LoadSummary, Measurable, QueueModel, TheoryCaveat } from '#model/load/load.ts';
 import type { Env, Plain } from '#model/protocol.ts';
 import type { Planned, Scenario } from '#model/trace.ts';
 import { headlineWriter } from './headline/headline.ts';

@@ -2,7 +2,7 @@
 import { definePlugin, type ProtocolPlugin } from '#model/plugin.ts';
 import type { Assumption, Rule } from '#model/property.ts';
 import type { ProtocolStrings, GlossaryEntry } from '#model/protocol-strings.ts';
-import type { RoundTable } from '#model/story.ts';
+import type { RoundTable } from '#model/story/story.ts';
 import { inEachLanguage, type Language, type Localized } from '#model/language.ts';
 import { propertiesOfGroup } from '#protocols/shared/kit/verify/group.ts';
 import { withEvidence } from './verify/evidence.ts';

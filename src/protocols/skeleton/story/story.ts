@@ -1,6 +1,6 @@
 /** How the skeleton's runs are narrated in rounds. `known-already` is not listed, so ignored copies get no round. */
 import { inEachLanguage } from '#model/language.ts';
-import { defineRoundTable } from '#model/story.ts';
+import { defineRoundTable } from '#model/story/story.ts';
 import type { Durable, Message, NoteParams, ServerState } from '#protocols/skeleton/node/state.ts';
 import { skeletonStoryStrings } from '#protocols/skeleton/strings/en-story.ts';
 

@@ -3,7 +3,7 @@
  * are classes because V8 moves an object literal to the old generation for good once its first objects have lived long, as
  * those of the requests that wait for the first elections do.
  */
-import { LATENCY_PARTS, type LatencyPart } from '#model/latency-parts.ts';
+import { LATENCY_PARTS, type LatencyPart } from '#model/load/latency-parts.ts';
 import type { Millis, NodeId, OpId } from '#model/protocol.ts';
 
 /** The index of each part in `Account.parts`. */

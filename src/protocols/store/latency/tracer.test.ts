@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { Checkpoints } from '#checks/measure/checkpoints.ts';
-import { LATENCY_PARTS, partsFrom, type LatencyParts } from '#model/latency-parts.ts';
+import { LATENCY_PARTS, partsFrom, type LatencyParts } from '#model/load/latency-parts.ts';
 import type { Scenario } from '#model/trace.ts';
 import storePlugin from '#protocols/store/index.ts';
 import { REPLICATIONS } from '#protocols/store/node/settings.ts';

@@ -3,8 +3,8 @@
  * response count. The time before them, in attempts and calls that were lost, redirected or too late, is `retry`.
  */
 import { valueAt } from '#base/sorted-map.ts';
-import { partsFrom, type HoldUps, type LatencyTracer, type TracedRequests } from '#model/latency-parts.ts';
-import type { LoadClaims } from '#model/load.ts';
+import { partsFrom, type HoldUps, type LatencyTracer, type TracedRequests } from '#model/load/latency-parts.ts';
+import type { LoadClaims } from '#model/load/load.ts';
 import type { Millis, NodeId, OpId } from '#model/protocol.ts';
 import type { Scenario } from '#model/trace.ts';
 import type { Moment, Packet, World } from '#model/world.ts';

@@ -1,6 +1,6 @@
 /** What the user can do to the running store. Each action becomes lines of the plan. */
 import type { Language } from '#model/language.ts';
-import type { LiveAction } from '#model/live-picture.ts';
+import type { LiveAction } from '#model/load/live-picture.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
 import type { SystemZone } from '#model/system-view.ts';
 import { KEEPING_CUTS } from '#model/text.ts';

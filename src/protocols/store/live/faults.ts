@@ -2,7 +2,7 @@
 import { joinPhrases } from '#base/prose.ts';
 import { parseAlias, zoneIn, type Choice } from '#model/choice.ts';
 import type { Language } from '#model/language.ts';
-import type { FaultStep, FaultTarget, FaultTemplate, LineLabel } from '#model/load-form.ts';
+import type { FaultStep, FaultTarget, FaultTemplate, LineLabel } from '#model/load/load-form.ts';
 import type { NodeId } from '#model/protocol.ts';
 import type { Scenario } from '#model/trace.ts';
 import { loadFormStrings } from '#protocols/shared/load/strings/en-form.ts';

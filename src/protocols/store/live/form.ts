@@ -1,6 +1,6 @@
 /** The form of the store's page: its settings in groups, and the faults that can be scheduled. */
 import { inEachLanguage } from '#model/language.ts';
-import type { LoadForm } from '#model/load-form.ts';
+import type { LoadForm } from '#model/load/load-form.ts';
 import {
   LOAD_SETTINGS,
   REQUEST_SETTINGS,

@@ -1,6 +1,6 @@
 /** What the live picture needs to know about a world besides the gauges. */
-import type { PictureNode } from '#model/live-picture.ts';
-import type { Frame } from '#model/load.ts';
+import type { PictureNode } from '#model/load/live-picture.ts';
+import type { Frame } from '#model/load/load.ts';
 import type { Draft, Millis, NodeId } from '#model/protocol.ts';
 import { endsOf, type World } from '#model/world.ts';
 import { logOf } from '#protocols/store/node/logs.ts';

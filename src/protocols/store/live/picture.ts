@@ -1,8 +1,8 @@
 /** The store's live picture: its layers and shards with their load, and what the monitor believes beside what is true. */
 import { joinPhrases } from '#base/prose.ts';
 import { inEachLanguage, type Language } from '#model/language.ts';
-import type { LivePicture, PictureNode, SystemPicture } from '#model/live-picture.ts';
-import type { Bucket } from '#model/load.ts';
+import type { LivePicture, PictureNode, SystemPicture } from '#model/load/live-picture.ts';
+import type { Bucket } from '#model/load/load.ts';
 import type { NodeId } from '#model/protocol.ts';
 import type { Scenario } from '#model/trace.ts';
 import { workConfig } from '#protocols/shared/load/node/settings.ts';

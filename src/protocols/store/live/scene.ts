@@ -1,6 +1,6 @@
 /** One instant of a measured run, with the averages of the buckets before it, and what is true of each node then. */
 import type { Language } from '#model/language.ts';
-import { BUCKET_MS, type Bucket } from '#model/load.ts';
+import { BUCKET_MS, type Bucket } from '#model/load/load.ts';
 import type { NodeId } from '#model/protocol.ts';
 import type { Scenario } from '#model/trace.ts';
 import { storeConfig } from '#protocols/store/node/settings.ts';

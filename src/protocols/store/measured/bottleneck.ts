@@ -1,10 +1,10 @@
 /** Names what limited a run, from its gauges and the parts of its latency. Routers and the cache take no time, so they are never saturated. */
 import { joinSentences } from '#base/prose.ts';
-import type { Bottleneck } from '#model/design-review.ts';
-import type { Overload } from '#model/load-headline.ts';
-import type { Report } from '#model/load.ts';
+import type { Bottleneck } from '#model/load/design-review.ts';
+import type { Overload } from '#model/load/load-headline.ts';
+import type { Report } from '#model/load/load.ts';
 import type { NodeId } from '#model/protocol.ts';
-import { stuckRequests } from '#model/stuck-requests.ts';
+import { stuckRequests } from '#model/load/stuck-requests.ts';
 import type { Scenario } from '#model/trace.ts';
 import { parseSlowdown } from '#protocols/shared/load/text/commands.ts';
 import { BALANCER, shardName, topologyOf } from '#protocols/store/node/topology.ts';

@@ -1,5 +1,5 @@
 /** The faults of the checklist's tests, and the runs that provoke wrong answers with a few users on a few keys. */
-import type { ChecklistRun } from '#model/design-review.ts';
+import type { ChecklistRun } from '#model/load/design-review.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
 import type { Scenario } from '#model/trace.ts';
 import { initialLayout, nextLayout, ownerOf } from '#protocols/store/node/layout.ts';

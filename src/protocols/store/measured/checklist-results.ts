@@ -1,6 +1,6 @@
 /** The checklist's criteria. Each turns reports into a result. */
-import type { ChecklistResult } from '#model/design-review.ts';
-import type { Report } from '#model/load.ts';
+import type { ChecklistResult } from '#model/load/design-review.ts';
+import type { Report } from '#model/load/load.ts';
 import type { Scenario } from '#model/trace.ts';
 import { shardName, topologyOf } from '#protocols/store/node/topology.ts';
 import { reviewSentence, type ReviewStrings } from '#protocols/store/strings/review.ts';

@@ -2,8 +2,8 @@
  * Builds the checklist's runs from a design. They keep its settings, rules, network and seed, and the lines of its plan
  * that set a speed from the start. They replace the other lines.
  */
-import type { ChecklistRun } from '#model/design-review.ts';
-import { LOAD_LIMITS } from '#model/load.ts';
+import type { ChecklistRun } from '#model/load/design-review.ts';
+import { LOAD_LIMITS } from '#model/load/load.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
 import { parsePlan, print } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';

@@ -1,7 +1,7 @@
 /** @module-tag slow */
 import { describe, expect, test } from 'vitest';
-import type { ChecklistRun } from '#model/design-review.ts';
-import type { Report } from '#model/load.ts';
+import type { ChecklistRun } from '#model/load/design-review.ts';
+import type { Report } from '#model/load/load.ts';
 import { printPlan } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';
 import storePlugin from '#protocols/store/index.ts';

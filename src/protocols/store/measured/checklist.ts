@@ -1,6 +1,6 @@
 /** The tests of a design. Those of correctness use their own load, and those of speed and stability use the design's. */
-import type { ChecklistKind, ChecklistRun } from '#model/design-review.ts';
-import type { ChecklistItem } from '#model/load.ts';
+import type { ChecklistKind, ChecklistRun } from '#model/load/design-review.ts';
+import type { ChecklistItem } from '#model/load/load.ts';
 import type { Scenario } from '#model/trace.ts';
 import { hasPrimaries, MAX_NODES } from '#protocols/store/node/settings.ts';
 import { CACHE, MONITOR, topologyOf } from '#protocols/store/node/topology.ts';

@@ -1,5 +1,5 @@
 /** The ready-made designs. They have the same users, so any two can be compared. */
-import type { Design } from '#model/design-review.ts';
+import type { Design } from '#model/load/design-review.ts';
 import { STANDARD_LOAD } from '#protocols/store/scenarios/scenarios.ts';
 
 const SETTINGS = {

@@ -3,8 +3,8 @@
  * @module-tag slow
  */
 import { expect, test } from 'vitest';
-import { mergeHistograms, summarise } from '#model/histogram.ts';
-import { LATENCY_PARTS, meanParts, type LatencyParts } from '#model/latency-parts.ts';
+import { mergeHistograms, summarise } from '#model/load/histogram.ts';
+import { LATENCY_PARTS, meanParts, type LatencyParts } from '#model/load/latency-parts.ts';
 import { countBetween, type MeasuredRun } from '#testing/measured-run.ts';
 import { sample } from '#testing/sample.ts';
 import { measureStore, notesNamed, playStore } from '#testing/store-run.ts';

@@ -1,5 +1,5 @@
 /** The ready-made measured runs. Many use slow shards and a low rate, which shows the same effect in a fraction of the time. */
-import type { Experiment } from '#model/load.ts';
+import type { Experiment } from '#model/load/load.ts';
 import type { Millis } from '#model/protocol.ts';
 import type { Scenario } from '#model/trace.ts';
 import { ZONE_PRESETS } from '#protocols/store/node/zones.ts';

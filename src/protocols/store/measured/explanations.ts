@@ -1,12 +1,12 @@
 /** Says where the time of a run or of one spike went, from the measured parts of its requests. */
-import { LATENCY_PARTS, largestPart, meanParts, mergeHoldUps, partsFrom } from '#model/latency-parts.ts';
-import type { HoldUps, LatencyPart, LatencyParts } from '#model/latency-parts.ts';
-import { BUCKET_MS, type Bucket, type Mark, type Report } from '#model/load.ts';
+import { LATENCY_PARTS, largestPart, meanParts, mergeHoldUps, partsFrom } from '#model/load/latency-parts.ts';
+import type { HoldUps, LatencyPart, LatencyParts } from '#model/load/latency-parts.ts';
+import { BUCKET_MS, type Bucket, type Mark, type Report } from '#model/load/load.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
 import type { Sentence } from '#model/sentence.ts';
 import { print } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';
-import type { Finding, Tally } from '#model/traffic.ts';
+import type { Finding, Tally } from '#model/load/traffic.ts';
 import { shardTimeout } from '#protocols/store/node/calls.ts';
 import { CACHE, topologyOf } from '#protocols/store/node/topology.ts';
 import { reviewSentence, type ReviewStrings } from '#protocols/store/strings/review.ts';

@@ -1,5 +1,5 @@
 /** Figures that the warnings, the checklist and the bottleneck derive from settings and reports. */
-import { BUCKET_MS, type Gauges, type Report } from '#model/load.ts';
+import { BUCKET_MS, type Gauges, type Report } from '#model/load/load.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
 import { print } from '#model/text.ts';
 import type { Planned, Scenario } from '#model/trace.ts';

@@ -1,10 +1,10 @@
 /** Warns about faults of the network that only hit links which the store never uses. */
 import type { Choice } from '#model/choice.ts';
-import type { Report } from '#model/load.ts';
+import type { Report } from '#model/load/load.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { print } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';
-import type { Finding } from '#model/traffic.ts';
+import type { Finding } from '#model/load/traffic.ts';
 import { endsOf, linkId } from '#model/world.ts';
 import { roleOf, shardOfNode, type Role } from '#protocols/store/node/topology.ts';
 import { reviewSentence } from '#protocols/store/strings/review.ts';

@@ -1,5 +1,5 @@
 /** A request needs a client, the balancer, a router, and a leader of its shard that can commit. */
-import type { OutageCause, OutageWatch, Stoppage } from '#model/outage.ts';
+import type { OutageCause, OutageWatch, Stoppage } from '#model/load/outage.ts';
 import type { NodeId } from '#model/protocol.ts';
 import type { Scenario } from '#model/trace.ts';
 import type { World } from '#model/world.ts';

@@ -1,5 +1,5 @@
 /** The parts of the store's `Measurable` that propose runs and draw conclusions from them. */
-import type { Report } from '#model/load.ts';
+import type { Report } from '#model/load/load.ts';
 import type { Scenario } from '#model/trace.ts';
 import { experimentStrings } from '#protocols/store/strings/experiments.ts';
 import { storeBottleneck, storeOverload } from './bottleneck.ts';

@@ -1,5 +1,5 @@
 /** Risky combinations of settings. Each has the id of the experiment that shows what can go wrong. */
-import type { DesignWarning } from '#model/design-review.ts';
+import type { DesignWarning } from '#model/load/design-review.ts';
 import type { Scenario } from '#model/trace.ts';
 import { reviewSentence } from '#protocols/store/strings/review.ts';
 import type { ExperimentId } from './experiments.ts';

@@ -1,5 +1,5 @@
 /** The notes, claims and rules of routers, storage nodes and the monitor. */
-import type { IgnoredCommand } from '#model/load.ts';
+import type { IgnoredCommand } from '#model/load/load.ts';
 import { ruleChecker, type Millis, type NodeId, type OpId } from '#model/protocol.ts';
 import type { Sentence } from '#model/sentence.ts';
 import { notable, noteTable, type ParamsOf } from '#protocols/shared/kit/node/notes.ts';

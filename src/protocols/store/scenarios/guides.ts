@@ -1,5 +1,5 @@
 /** The guides for the store. Their texts are in `strings/en-guides.ts`. */
-import { defineGuides } from '#model/guide-script.ts';
+import { defineGuides } from '#model/story/guide-script.ts';
 import { storeGuideStrings } from '#protocols/store/strings/en-guides.ts';
 
 /** A run under load has too many messages to play each one slowly. */

@@ -1,5 +1,5 @@
 /** The scenarios and the measured runs. */
-import type { Experiment } from '#model/load.ts';
+import type { Experiment } from '#model/load/load.ts';
 import type { ScenarioPreset } from '#model/scenario-preset.ts';
 import { parsePlan } from '#model/text.ts';
 import { commandsIn, DEFAULT_NETWORK, type Scenario } from '#model/trace.ts';

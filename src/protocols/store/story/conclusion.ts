@@ -1,5 +1,5 @@
 /** How many requests the store served, and which acknowledged writes it still lacks. */
-import { defineConcluder, type Concluder, type EndOfRun, type Statement } from '#model/conclusion.ts';
+import { defineConcluder, type Concluder, type EndOfRun, type Statement } from '#model/story/conclusion.ts';
 import type { Language } from '#model/language.ts';
 import { latestRequest } from '#protocols/shared/kit/story/latest-action.ts';
 import { loadConcluder } from '#protocols/shared/load/story/conclusion.ts';

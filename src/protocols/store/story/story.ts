@@ -1,7 +1,7 @@
 /** How the store's runs are told in rounds: a few requests through all layers, failovers, and the operator's commands. */
-import type { AccessesOf } from '#model/accesses.ts';
+import type { AccessesOf } from '#model/story/accesses.ts';
 import { inEachLanguage, type Localized } from '#model/language.ts';
-import { defineRoundTable, type Line, type Reply, type Scene, type RoundTable } from '#model/story.ts';
+import { defineRoundTable, type Line, type Reply, type Scene, type RoundTable } from '#model/story/story.ts';
 import { everyTime, titled } from '#protocols/shared/kit/story/notes.ts';
 import { followed, ifFollowed, type Followed } from '#protocols/shared/load/story/followed.ts';
 import { generatorLines, workLines, type LoadNotes } from '#protocols/shared/load/story/lines.ts';

@@ -1,6 +1,6 @@
 /** English strings for the store's warnings, checklist and bottleneck. */
 import { exactDuration, formatNumber, groupedQuantity, joinList, plural } from '#base/english.ts';
-import type { LatencyPart } from '#model/latency-parts.ts';
+import type { LatencyPart } from '#model/load/latency-parts.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
 import type { SettingNames } from '#model/setting-names.ts';
 import { titledTexts } from '#protocols/shared/kit/strings/texts.ts';

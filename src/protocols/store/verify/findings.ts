@@ -2,7 +2,7 @@
 import { withField } from '#base/copies.ts';
 import { EMPTY_MAP, type PersistentMap } from '#base/persistent-map.ts';
 import { append, sequence, type Sequence } from '#base/sequence.ts';
-import type { WrongAnswer } from '#model/load.ts';
+import type { WrongAnswer } from '#model/load/load.ts';
 import type { Draft, Millis, NodeId, OpId } from '#model/protocol.ts';
 import type { Moment } from '#model/world.ts';
 import type { StoreClaims } from '#protocols/store/node/notes.ts';

@@ -1,6 +1,6 @@
 /** What a measured run records about each node. */
 import { valuesOf } from '#base/sorted-map.ts';
-import type { Gauges } from '#model/load.ts';
+import type { Gauges } from '#model/load/load.ts';
 import type { Millis } from '#model/protocol.ts';
 import { workGauges } from '#protocols/shared/load/node/work.ts';
 import { refusalFor } from '#protocols/store/node/handover.ts';

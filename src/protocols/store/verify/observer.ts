@@ -1,6 +1,6 @@
 /** What the store's properties remember about a run. */
 import { items } from '#base/sequence.ts';
-import type { WrongAnswers } from '#model/load.ts';
+import type { WrongAnswers } from '#model/load/load.ts';
 import type { Observer } from '#model/property.ts';
 import type { Env } from '#model/protocol.ts';
 import { initialLoadObserved, observeLoad, type LoadObserved } from '#protocols/shared/load/verify/observer.ts';

@@ -1,6 +1,6 @@
 /** The filters for a busy run: one shard, or one request on its way through all the layers. */
 import type { Focus, FocusOption, FocusSource, Lead } from '#model/focus.ts';
-import type { WrongAnswer } from '#model/load.ts';
+import type { WrongAnswer } from '#model/load/load.ts';
 import type { Env, Millis, NodeId } from '#model/protocol.ts';
 import type { Moment } from '#model/world.ts';
 import { timeOfVersion } from '#protocols/store/node/machine-state.ts';

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { panelsOf } from '#app/plugins/plugin-view.ts';
 import type { Branch } from '#app/run/branch.ts';
 import { Rng } from '#base/rng.ts';
-import type { CopiesPanel } from '#model/copies-panel.ts';
+import type { CopiesPanel } from '#model/panels/copies-panel.ts';
 import { pluginFor } from '#model/plugin.ts';
 import type { Scenario } from '#model/trace.ts';
 import store from '#protocols/store/index.ts';

@@ -1,6 +1,6 @@
 /** The main picture without a steady load: each key's value in the shards and the backup, its lock, and what was lost. */
 import { lookUp } from '#base/persistent-map.ts';
-import type { CopiesHeading, CopiesPanel, CopyValue, Losses, ShownCopy } from '#model/copies-panel.ts';
+import type { CopiesHeading, CopiesPanel, CopyValue, Losses, ShownCopy } from '#model/panels/copies-panel.ts';
 import type { OpId } from '#model/protocol.ts';
 import { colourOfValue } from '#model/stage-view.ts';
 import type { Moment } from '#model/world.ts';

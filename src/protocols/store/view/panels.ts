@@ -1,7 +1,7 @@
 /** The tables of the State tab. Those about the cache, locks, deduplication and backups appear when these are in use. */
 import { entriesOf } from '#base/persistent-map.ts';
 import { at } from '#base/sequence.ts';
-import type { TablePanel } from '#model/panels.ts';
+import type { TablePanel } from '#model/panels/panels.ts';
 import type { ProtocolStrings } from '#model/protocol-strings.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { tablePanel } from '#protocols/shared/kit/view/panels.ts';

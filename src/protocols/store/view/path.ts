@@ -1,5 +1,5 @@
 /** The table of the messages that have carried the latest request through the layers. */
-import type { TablePanel } from '#model/panels.ts';
+import type { TablePanel } from '#model/panels/panels.ts';
 import type { MessageView } from '#model/view.ts';
 import type { Moment } from '#model/world.ts';
 import { tablePanel } from '#protocols/shared/kit/view/panels.ts';

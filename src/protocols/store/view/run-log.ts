@@ -1,6 +1,6 @@
 /** The ended requests and the main events of a run, collected once per moment as the run grows. */
-import type { TimeMark } from '#model/charts.ts';
-import type { LoadClaims } from '#model/load.ts';
+import type { TimeMark } from '#model/panels/charts.ts';
+import type { LoadClaims } from '#model/load/load.ts';
 import type { Millis, NodeId, OpId, Plain } from '#model/protocol.ts';
 import { print } from '#model/text.ts';
 import type { Moment } from '#model/world.ts';

@@ -1,6 +1,6 @@
 /** The requests: charts under a steady load, and otherwise a list of the latest ones. */
-import type { ChartsPanel } from '#model/charts.ts';
-import type { TablePanel } from '#model/panels.ts';
+import type { ChartsPanel } from '#model/panels/charts.ts';
+import type { TablePanel } from '#model/panels/panels.ts';
 import type { Moment } from '#model/world.ts';
 import { tablePanel } from '#protocols/shared/kit/view/panels.ts';
 import type { StoreViewStrings } from '#protocols/store/strings/view.ts';

@@ -1,5 +1,5 @@
 /** The guides for three-phase commit. Their texts are in `strings/en-guides.ts`. */
-import { defineGuides } from '#model/guide-script.ts';
+import { defineGuides } from '#model/story/guide-script.ts';
 import { threePhaseGuideStrings } from '#protocols/three-phase/strings/en-guides.ts';
 
 export const threePhaseGuides = defineGuides(threePhaseGuideStrings, {

@@ -2,7 +2,7 @@
 import type { Language } from '#model/language.ts';
 import type { Env, NodeId } from '#model/protocol.ts';
 import { contactsOf, runningAmong } from '#model/reach.ts';
-import type { Prediction } from '#model/story.ts';
+import type { Prediction } from '#model/story/story.ts';
 import type { Scenario } from '#model/trace.ts';
 import type { World } from '#model/world.ts';
 import { fact, isClosed, isTimely, keepsRules } from '#protocols/shared/kit/story/conditions.ts';

@@ -1,5 +1,5 @@
 /** The lines of three-phase commit's story about its three phases. */
-import type { Tally } from '#model/story.ts';
+import type { Tally } from '#model/story/story.ts';
 import { byTransaction, nameOf } from '#protocols/shared/transactions/story/lines.ts';
 import { countsVotes, quorumsOf } from '#protocols/three-phase/node/settings.ts';
 import type { Nodes, Outcome } from '#protocols/three-phase/node/state.ts';

@@ -1,6 +1,6 @@
 /** What a restarted site of three-phase commit keeps, loses and forgets, and what it does next. */
 import { items } from '#base/sequence.ts';
-import type { Recovery, Restart } from '#model/story.ts';
+import type { Recovery, Restart } from '#model/story/story.ts';
 import type { Durable, Message, DecisionRecord, Entry, SiteState } from '#protocols/three-phase/node/state.ts';
 import { receiversOf } from '#protocols/shared/kit/story/events.ts';
 import type { RestartStrings } from '#protocols/shared/kit/strings/en-restart.ts';

@@ -1,5 +1,5 @@
 /** What the lines of three-phase commit's story read from an event. */
-import type { Line, Scene, RoundTable } from '#model/story.ts';
+import type { Line, Scene, RoundTable } from '#model/story/story.ts';
 import type { NoteParams } from '#protocols/three-phase/node/notes.ts';
 import type { Durable, Message, SiteState } from '#protocols/three-phase/node/state.ts';
 

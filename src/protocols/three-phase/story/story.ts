@@ -1,6 +1,6 @@
 /** How the runs of three-phase commit are narrated in rounds. */
 import { inEachLanguage } from '#model/language.ts';
-import { defineRoundTable } from '#model/story.ts';
+import { defineRoundTable } from '#model/story/story.ts';
 import { explained, titled } from '#protocols/shared/kit/story/notes.ts';
 import { outcomeLine, participantLines } from '#protocols/shared/transactions/story/lines.ts';
 import { transactionStoryStrings } from '#protocols/shared/transactions/strings/en-story.ts';

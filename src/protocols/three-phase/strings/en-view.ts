@@ -3,7 +3,7 @@ import { isOrAre, list } from '#protocols/shared/kit/strings/en-phrases.ts';
 import { DONE, REASONS, STATES } from './en-phrases.ts';
 import { keys } from '#protocols/shared/transactions/strings/en-phrases.ts';
 import { asTyped } from '#protocols/shared/kit/strings/texts.ts';
-import type { LaneMark } from '#model/panels.ts';
+import type { LaneMark } from '#model/panels/panels.ts';
 import type { NodeId } from '#model/protocol.ts';
 import type { LegendMark } from '#model/view.ts';
 import type { SiteLane } from '#protocols/three-phase/verify/seen.ts';

@@ -3,7 +3,7 @@
  * below explain why each undecided site cannot decide, or what it may decide.
  */
 import { at } from '#base/sequence.ts';
-import type { Lane, LanesPanel, Severity, Span, Statement } from '#model/panels.ts';
+import type { Lane, LanesPanel, Severity, Span, Statement } from '#model/panels/panels.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
 import { statement } from '#protocols/shared/kit/view/panels.ts';
 import { waitsFor } from '#protocols/shared/transactions/node/locks.ts';

@@ -3,7 +3,7 @@ import { toObject } from '#base/key-table.ts';
 import { joinPhrases, withLabel, withRemark } from '#base/prose.ts';
 import { items } from '#base/sequence.ts';
 import type { Language } from '#model/language.ts';
-import type { Panel, Statement, StatementsPanel, TableCell, TablePanel } from '#model/panels.ts';
+import type { Panel, Statement, StatementsPanel, TableCell, TablePanel } from '#model/panels/panels.ts';
 import type { Env, NodeId } from '#model/protocol.ts';
 import type { Topics } from '#model/view.ts';
 import { ballotLabel } from '#protocols/shared/ballots/node/ballot.ts';

@@ -6,7 +6,7 @@ import { toObject } from '#base/key-table.ts';
 import { joinPhrases, withLabel, withRemark } from '#base/prose.ts';
 import { items } from '#base/sequence.ts';
 import type { Language } from '#model/language.ts';
-import type { Field, Tone } from '#model/panels.ts';
+import type { Field, Tone } from '#model/panels/panels.ts';
 import type { NodeId, Plain } from '#model/protocol.ts';
 import type { MessageView, NodeView, View } from '#model/view.ts';
 import type { NodeRecord } from '#model/world.ts';

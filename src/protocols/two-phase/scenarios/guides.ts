@@ -1,5 +1,5 @@
 /** The guides for two-phase commit. Their texts are in `strings/en-guides.ts`. */
-import { defineGuides } from '#model/guide-script.ts';
+import { defineGuides } from '#model/story/guide-script.ts';
 import { twoPhaseGuideStrings } from '#protocols/two-phase/strings/en-guides.ts';
 
 export const twoPhaseGuides = defineGuides(twoPhaseGuideStrings, {

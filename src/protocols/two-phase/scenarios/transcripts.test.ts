@@ -1,6 +1,6 @@
 /** Transcripts of the best-known scenarios: the commands, the explanations shown, and each server's final state. */
 import type { Moment, World } from '#model/world.ts';
-import type { LanesPanel } from '#model/panels.ts';
+import type { LanesPanel } from '#model/panels/panels.ts';
 import { golden } from '#testing/datadriven.ts';
 import { scenarioPlayer } from '#testing/scenario-player.ts';
 import { readdirSync } from 'node:fs';

@@ -1,5 +1,5 @@
 /** Why a transaction aborted, blocked or split. Each function returns a clause, or null if the run does not show the cause. */
-import type { EndOfRun } from '#model/conclusion.ts';
+import type { EndOfRun } from '#model/story/conclusion.ts';
 import type { Language } from '#model/language.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { isLinkOpen } from '#model/reach.ts';

@@ -1,5 +1,5 @@
 /** The parts of two-phase commit's stories. The times follow the plans in `scenarios/stories.ts`. */
-import type { Chapter } from '#model/story.ts';
+import type { Chapter } from '#model/story/story.ts';
 import type { NoteParams } from '#protocols/two-phase/node/notes.ts';
 import type { TwoPhaseStoryStrings } from '#protocols/two-phase/strings/en-story.ts';
 

@@ -1,6 +1,6 @@
 /** The lines of two-phase commit's story about the coordinator. */
 import { joinSentences } from '#base/prose.ts';
-import type { Tally } from '#model/story.ts';
+import type { Tally } from '#model/story/story.ts';
 import { byTransaction, nameOf } from '#protocols/shared/transactions/story/lines.ts';
 import { missingFrom } from '#protocols/two-phase/node/coordinator.ts';
 import { ruleOn } from '#protocols/two-phase/node/rules.ts';

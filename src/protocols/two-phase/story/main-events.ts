@@ -1,5 +1,5 @@
 /** The event that each scenario of two-phase commit exists to show, after those that lead up to it. */
-import type { MainEvent } from '#model/story.ts';
+import type { MainEvent } from '#model/story/story.ts';
 
 export const TWO_PHASE_MAIN_EVENTS: { readonly [scenario: string]: MainEvent } = {
   'all-or-nothing': 'note decides-commit n1',

@@ -1,6 +1,6 @@
 /** The lines of two-phase commit's story about participants. */
 import type { NodeId } from '#model/protocol.ts';
-import type { Line, Tally } from '#model/story.ts';
+import type { Line, Tally } from '#model/story/story.ts';
 import { keepsRules } from '#protocols/shared/kit/story/conditions.ts';
 import { isInFlight } from '#protocols/shared/kit/story/in-flight.ts';
 import { byTransaction, nameOf } from '#protocols/shared/transactions/story/lines.ts';

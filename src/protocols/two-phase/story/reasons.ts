@@ -1,8 +1,8 @@
 /** What Why? adds to the notes of two-phase commit. */
 import type { Language } from '#model/language.ts';
-import type { Span } from '#model/panels.ts';
+import type { Span } from '#model/panels/panels.ts';
 import type { NodeId } from '#model/protocol.ts';
-import { cellsAt, spanColumn, type CellPlace, type Reasons } from '#model/story.ts';
+import { cellsAt, spanColumn, type CellPlace, type Reasons } from '#model/story/story.ts';
 import type { NoteParams } from '#protocols/two-phase/node/notes.ts';
 import { twoPhaseReasonStrings } from '#protocols/two-phase/strings/en-reasons.ts';
 

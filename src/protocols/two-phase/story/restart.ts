@@ -1,6 +1,6 @@
 /** What a restarted server of two-phase commit keeps, loses and forgets, and what it does next. */
 import { canonical } from '#base/fingerprint.ts';
-import type { Recovery, Restart } from '#model/story.ts';
+import type { Recovery, Restart } from '#model/story/story.ts';
 import type { Durable, Message, LogRecord, ServerDurable, ServerState } from '#protocols/two-phase/node/state.ts';
 import { isDecided } from '#protocols/two-phase/node/state.ts';
 import { ruleOn } from '#protocols/two-phase/node/rules.ts';

@@ -1,6 +1,6 @@
 /** What the lines of two-phase commit's story read from an event. */
 import type { NodeId } from '#model/protocol.ts';
-import type { Scene, RoundTable, Tally } from '#model/story.ts';
+import type { Scene, RoundTable, Tally } from '#model/story/story.ts';
 import type { World } from '#model/world.ts';
 import { isInFlight } from '#protocols/shared/kit/story/in-flight.ts';
 import type { TransactionId } from '#protocols/shared/transactions/node/operations.ts';

@@ -1,5 +1,5 @@
 /** What became of a stream of transactions, of which the last one says little. */
-import type { EndOfRun, Statement } from '#model/conclusion.ts';
+import type { EndOfRun, Statement } from '#model/story/conclusion.ts';
 import type { Language } from '#model/language.ts';
 import { runningAmong } from '#model/reach.ts';
 import { operationOf } from '#protocols/shared/transactions/node/placement.ts';

@@ -6,7 +6,7 @@ import { queued } from '#protocols/shared/transactions/strings/en-phrases.ts';
 import { DONE, VARIANTS, VOTES } from './en-phrases.ts';
 import { asTyped } from '#protocols/shared/kit/strings/texts.ts';
 import type { Doubt, Obstacle } from '#protocols/two-phase/view/obstacles.ts';
-import type { LaneMark } from '#model/panels.ts';
+import type { LaneMark } from '#model/panels/panels.ts';
 import type { LegendMark } from '#model/view.ts';
 import type { TimeMark } from '#protocols/two-phase/verify/timeline.ts';
 import type { Presumption } from '#protocols/two-phase/node/settings.ts';

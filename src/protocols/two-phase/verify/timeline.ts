@@ -3,7 +3,7 @@
  * They are part of the observer's state, so they are small and shared between events.
  */
 import { withLast } from '#base/copies.ts';
-import type { LaneMark, Span } from '#model/panels.ts';
+import type { LaneMark, Span } from '#model/panels/panels.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
 import { memoryOf, writtenOf } from '#protocols/shared/kit/verify/records.ts';
 import { nextPeriod, type Period } from '#protocols/shared/transactions/verify/periods.ts';

@@ -1,6 +1,6 @@
 /** Swim lanes that show each recent transaction on its own time axis, followed by which nodes cannot decide and why. */
 import { groupBy } from '#base/maps.ts';
-import type { Lane, LanesPanel, Statement, Tone } from '#model/panels.ts';
+import type { Lane, LanesPanel, Statement, Tone } from '#model/panels/panels.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
 import { runningServers } from '#protocols/shared/kit/verify/running.ts';
 import { statement } from '#protocols/shared/kit/view/panels.ts';

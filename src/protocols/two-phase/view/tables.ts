@@ -5,7 +5,7 @@
 import { toObject } from '#base/key-table.ts';
 import { groupBy } from '#base/maps.ts';
 import { joinPhrases, joinSentences, withRemark } from '#base/prose.ts';
-import type { TableCell, TablePanel } from '#model/panels.ts';
+import type { TableCell, TablePanel } from '#model/panels/panels.ts';
 import type { Env } from '#model/protocol.ts';
 import { ballotLabel } from '#protocols/shared/ballots/node/ballot.ts';
 import { latestOf } from '#protocols/shared/kit/verify/records.ts';

@@ -2,7 +2,7 @@
 import { keyCount, toObject } from '#base/key-table.ts';
 import { joinPhrases, joinSentences } from '#base/prose.ts';
 import type { Language } from '#model/language.ts';
-import type { Field } from '#model/panels.ts';
+import type { Field } from '#model/panels/panels.ts';
 import type { Plain } from '#model/protocol.ts';
 import type { NodeView, View } from '#model/view.ts';
 import type { NodeRecord } from '#model/world.ts';

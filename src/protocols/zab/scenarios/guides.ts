@@ -1,5 +1,5 @@
 /** The guides for ZAB. Their texts are in `strings/en-guides.ts`. */
-import { defineGuides } from '#model/guide-script.ts';
+import { defineGuides } from '#model/story/guide-script.ts';
 import { zabGuideStrings } from '#protocols/zab/strings/en-guides.ts';
 
 export const zabGuides = defineGuides(zabGuideStrings, {

@@ -1,7 +1,7 @@
 /** The lines of ZAB's story about clients' requests. */
 import type { NodeId } from '#model/protocol.ts';
 import { contactsOf } from '#model/reach.ts';
-import type { Line } from '#model/story.ts';
+import type { Line } from '#model/story/story.ts';
 import { isOverdue } from '#model/world.ts';
 import type { ClientState } from '#protocols/shared/client/node/client.ts';
 import { receiversOf } from '#protocols/shared/kit/story/events.ts';

@@ -1,5 +1,5 @@
 /** The parts of ZAB's stories. The times follow the plans in `scenarios/stories.ts`. */
-import type { Chapter } from '#model/story.ts';
+import type { Chapter } from '#model/story/story.ts';
 import type { NoteParams } from '#protocols/zab/node/notes.ts';
 import type { ZabStoryStrings } from '#protocols/zab/strings/en-story.ts';
 

@@ -1,7 +1,7 @@
 /** The lines of ZAB's story about elections, and about the reasons for starting one. */
 import type { NodeId } from '#model/protocol.ts';
 import { reaches } from '#model/reach.ts';
-import type { Group } from '#model/story.ts';
+import type { Group } from '#model/story/story.ts';
 import { isBetter, isMoreRecent } from '#protocols/zab/node/election.ts';
 import { lastLogged } from '#protocols/zab/node/history.ts';
 import { ruleOn } from '#protocols/zab/node/rules.ts';

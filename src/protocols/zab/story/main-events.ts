@@ -1,5 +1,5 @@
 /** The event that each scenario of ZAB exists to show, after those that lead up to it. */
-import type { MainEvent } from '#model/story.ts';
+import type { MainEvent } from '#model/story/story.ts';
 
 export const ZAB_MAIN_EVENTS: { readonly [scenario: string]: MainEvent } = {
   'epoch-and-write': 'note committed n3',

@@ -1,7 +1,7 @@
 /** What a ZAB ensemble can still do after a fault. */
 import type { Language } from '#model/language.ts';
 import type { Env, NodeId } from '#model/protocol.ts';
-import type { Prediction } from '#model/story.ts';
+import type { Prediction } from '#model/story/story.ts';
 import type { Scenario } from '#model/trace.ts';
 import type { World } from '#model/world.ts';
 import { unreachedServers } from '#protocols/shared/client/story/outlook.ts';

@@ -1,6 +1,6 @@
 /** What Why? adds to the notes of ZAB. */
 import type { Language } from '#model/language.ts';
-import { cellsAt, type Reasons } from '#model/story.ts';
+import { cellsAt, type Reasons } from '#model/story/story.ts';
 import type { NoteParams } from '#protocols/zab/node/notes.ts';
 import { zxidText } from '#protocols/zab/node/zxid.ts';
 import { zabReasonStrings } from '#protocols/zab/strings/en-reasons.ts';

@@ -1,5 +1,5 @@
 /** What a restarted ZAB server keeps, loses and forgets, and what it does next. */
-import type { Recovery, Restart } from '#model/story.ts';
+import type { Recovery, Restart } from '#model/story/story.ts';
 import type { Durable, Message, ServerState } from '#protocols/zab/node/state.ts';
 import { lastLogged } from '#protocols/zab/node/history.ts';
 import { NO_ZXID, zxidText } from '#protocols/zab/node/zxid.ts';

@@ -1,7 +1,7 @@
 /** What the lines of ZAB's story read from an event. */
 import type { NodeId } from '#model/protocol.ts';
 import { contactsOf } from '#model/reach.ts';
-import type { Scene, RoundTable, Tally } from '#model/story.ts';
+import type { Scene, RoundTable, Tally } from '#model/story/story.ts';
 import { notesOf } from '#protocols/shared/kit/story/notes.ts';
 import type { NoteParams } from '#protocols/zab/node/notes.ts';
 import { isQuorum, quorumSize, votersOf } from '#protocols/zab/node/settings.ts';

@@ -1,6 +1,6 @@
 /** How ZAB's runs are narrated in rounds. */
 import { inEachLanguage } from '#model/language.ts';
-import { defineRoundTable } from '#model/story.ts';
+import { defineRoundTable } from '#model/story/story.ts';
 import type { NoteParams } from '#protocols/zab/node/notes.ts';
 import type { Durable, Message, ServerState } from '#protocols/zab/node/state.ts';
 import { zabStoryStrings } from '#protocols/zab/strings/en-story.ts';

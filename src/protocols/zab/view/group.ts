@@ -1,5 +1,5 @@
 /** The view that a protocol imports when it uses ZAB as its replicated log. */
-import type { LogPanel } from '#model/panels.ts';
+import type { LogPanel } from '#model/panels/panels.ts';
 import { legendOfGroup, slotDecided, type CommandTexts, type GroupView } from '#protocols/shared/kit/view/group.ts';
 import type { ZabObserved } from '#protocols/zab/verify/observer.ts';
 import type { ZabDisk, ZabMessage, ZabState } from '#protocols/zab/node/group.ts';

@@ -4,7 +4,7 @@
  */
 import { joinClauses } from '#base/prose.ts';
 import { at } from '#base/sequence.ts';
-import type { LogCell, LogPanel, LogRow } from '#model/panels.ts';
+import type { LogCell, LogPanel, LogRow } from '#model/panels/panels.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { firstViolation } from '#protocols/shared/kit/verify/properties.ts';
 import { markLostCommits } from '#protocols/shared/kit/view/lost-commits.ts';

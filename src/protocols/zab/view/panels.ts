@@ -1,7 +1,15 @@
 /** ZAB's panels: histories and their synchronisation, phases and votes, the leader's state, and stale reads. */
 import { toObject } from '#base/key-table.ts';
 import { joinPhrases } from '#base/prose.ts';
-import type { Panel, Statement, StatementsPanel, TableCell, Field, PhasePanel, PhaseRow } from '#model/panels.ts';
+import type {
+  Panel,
+  Statement,
+  StatementsPanel,
+  TableCell,
+  Field,
+  PhasePanel,
+  PhaseRow,
+} from '#model/panels/panels.ts';
 import type { Moment } from '#model/world.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { contentsText, statement, tablePanel } from '#protocols/shared/kit/view/panels.ts';

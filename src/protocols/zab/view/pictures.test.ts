@@ -1,7 +1,7 @@
 /** The stage and the panels show what a scenario is about. */
 import { expect, test } from 'vitest';
 import type { Branch } from '#app/run/branch.ts';
-import type { LogPanel, TablePanel } from '#model/panels.ts';
+import type { LogPanel, TablePanel } from '#model/panels/panels.ts';
 import { recentMoments, type StageView } from '#model/stage-view.ts';
 import zab from '#protocols/zab/index.ts';
 import { zabCommands } from '#protocols/zab/text/commands.ts';

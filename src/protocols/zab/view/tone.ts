@@ -1,5 +1,5 @@
 /** The tone for each server role. */
-import type { Tone } from '#model/panels.ts';
+import type { Tone } from '#model/panels/panels.ts';
 import type { ServerState } from '#protocols/zab/node/state.ts';
 
 const TONES = {

@@ -2,7 +2,7 @@
 import { checkMoment, initialCheckState } from '#checks/properties.ts';
 import { play } from '#kernel/replay.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
-import type { LogPanel, Panel, PhasePanel, StatementsPanel, TablePanel } from '#model/panels.ts';
+import type { LogPanel, Panel, PhasePanel, StatementsPanel, TablePanel } from '#model/panels/panels.ts';
 import type { Moment } from '#model/world.ts';
 import { presetOf } from '#testing/scenario-run.ts';
 import { expect, test } from 'vitest';

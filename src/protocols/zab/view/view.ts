@@ -1,6 +1,6 @@
 /** The view of ZAB: each server's role and fields. The text comes from a string table. */
 import { toObject } from '#base/key-table.ts';
-import type { Field } from '#model/panels.ts';
+import type { Field } from '#model/panels/panels.ts';
 import type { NodeView, View } from '#model/view.ts';
 import { downNode, titled, viewOf } from '#protocols/shared/kit/view/view.ts';
 import type { ZabObserved } from '#protocols/zab/verify/observer.ts';

@@ -1,5 +1,5 @@
 /** The guides for the ZooKeeper lock. Their texts are in `strings/en-guides.ts`. */
-import { defineGuides } from '#model/guide-script.ts';
+import { defineGuides } from '#model/story/guide-script.ts';
 import { zookeeperGuideStrings } from '#protocols/zookeeper-lock/strings/en-guides.ts';
 
 export const zookeeperGuides = defineGuides(zookeeperGuideStrings, {

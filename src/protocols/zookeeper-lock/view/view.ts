@@ -2,7 +2,7 @@
  * The ZooKeeper lock's additions to the lock view: sessions, nodes, watches, and the periods when a client is
  * disconnected.
  */
-import type { Panel } from '#model/panels.ts';
+import type { Panel } from '#model/panels/panels.ts';
 import type { Plain } from '#model/protocol.ts';
 import { tablePanel } from '#protocols/shared/kit/view/panels.ts';
 import { titled } from '#protocols/shared/kit/view/view.ts';

@@ -1,6 +1,6 @@
 /** What the test knows about one subject. An oracle reads the nodes' state, and uses none of the protocol’s logic. */
-import type { ConcludedWrite, Conclusion } from '#model/conclusion.ts';
-import type { Panel } from '#model/panels.ts';
+import type { ConcludedWrite, Conclusion } from '#model/story/conclusion.ts';
+import type { Panel } from '#model/panels/panels.ts';
 import type { NodeId } from '#model/protocol.ts';
 import type { World } from '#model/world.ts';
 import type { Evidence, Truth } from '#testing/clicks/evidence.ts';

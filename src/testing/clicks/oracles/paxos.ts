@@ -1,4 +1,4 @@
-import type { TablePanel } from '#model/panels.ts';
+import type { TablePanel } from '#model/panels/panels.ts';
 import type { NodeId } from '#model/protocol.ts';
 import type { World } from '#model/world.ts';
 import type { ServerDurable, ServerState } from '#protocols/paxos/node/state.ts';

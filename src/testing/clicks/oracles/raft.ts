@@ -1,4 +1,4 @@
-import type { LogPanel } from '#model/panels.ts';
+import type { LogPanel } from '#model/panels/panels.ts';
 import type { NodeId } from '#model/protocol.ts';
 import type { World } from '#model/world.ts';
 import type { Message, ServerDurable, ServerState } from '#protocols/raft/node/state.ts';

@@ -1,5 +1,5 @@
 /** The parts of the oracle that Raft and ZAB share. */
-import type { LogPanel } from '#model/panels.ts';
+import type { LogPanel } from '#model/panels/panels.ts';
 import type { NodeId } from '#model/protocol.ts';
 import type { Moment, World } from '#model/world.ts';
 import type { MajorityExpectation } from '#protocols/shared/kit/story/majority-outlook.ts';

@@ -1,5 +1,5 @@
 import { toObject } from '#base/key-table.ts';
-import type { RingPanel } from '#model/panels.ts';
+import type { RingPanel } from '#model/panels/panels.ts';
 import type { NodeId } from '#model/protocol.ts';
 import type { World } from '#model/world.ts';
 import type { ServerDurable, ServerState } from '#protocols/ring/node/state.ts';

@@ -1,8 +1,8 @@
 /** Checks the counts in a storage subject's conclusion against the run's messages, claims and states, and never its notes. */
 import type { Leg } from '#testing/clicks/visit.ts';
 import { CATEGORY } from '#model/choice.ts';
-import type { Conclusion } from '#model/conclusion.ts';
-import type { LoadClaims } from '#model/load.ts';
+import type { Conclusion } from '#model/story/conclusion.ts';
+import type { LoadClaims } from '#model/load/load.ts';
 import { contactsOf, reaches, runningAmong } from '#model/reach.ts';
 import type { Moment } from '#model/world.ts';
 import { claims } from '#protocols/shared/kit/verify/properties.ts';

@@ -1,6 +1,6 @@
 /** The oracles of primary-backup, multi-primary and the sharded store. */
 import { toObject } from '#base/key-table.ts';
-import type { Conclusion } from '#model/conclusion.ts';
+import type { Conclusion } from '#model/story/conclusion.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { runningAmong } from '#model/reach.ts';
 import type { World } from '#model/world.ts';

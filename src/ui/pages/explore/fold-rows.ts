@@ -1,5 +1,5 @@
 /** Chooses which rounds of a long schedule to show. */
-import type { Round } from '#model/story.ts';
+import type { Round } from '#model/story/story.ts';
 
 /** A schedule of at most this many rounds is shown whole. */
 const WHOLE_ROUNDS = 12;

@@ -7,7 +7,7 @@ import { followed, followRequest, showLead, type Followed } from '#app/tool-page
 import { openSecond } from '#app/tool-pages/load/open-second.ts';
 import type { Origin } from '#app/share/origin.ts';
 import type { LabState } from '#app/state.ts';
-import { CHECKPOINT_MS } from '#model/load.ts';
+import { CHECKPOINT_MS } from '#model/load/load.ts';
 import { FollowSlowest } from '#ui/run/timeline/FocusPicker.tsx';
 import page from '#ui/shared/page/page.module.css';
 import controls from '#ui/shared/theme/controls.module.css';

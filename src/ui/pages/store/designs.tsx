@@ -5,7 +5,7 @@ import { useStore } from 'zustand';
 import { designOf, variantNameOf, withComparedDesign, withDesign } from '#app/tool-pages/load/designs.ts';
 import { compareRuns, loadPage, runTest } from '#app/tool-pages/load/load-store.ts';
 import { specsOf, titleOf, type LoadTest } from '#app/tool-pages/load/load-test.ts';
-import type { Design, DesignWarning } from '#model/design-review.ts';
+import type { Design, DesignWarning } from '#model/load/design-review.ts';
 import { sentenceIn, type Sentence } from '#model/sentence.ts';
 import type { SettingNote } from '#ui/pages/load/form/Form.tsx';
 import page from '#ui/shared/page/page.module.css';

@@ -4,7 +4,7 @@ import type { Lab } from '#app/lab.ts';
 import { encodeLoadTest } from '#app/tool-pages/load/load-link.ts';
 import { loadPage, openTest, pageOfTest } from '#app/tool-pages/load/load-store.ts';
 import { testOfRun, type LoadTest } from '#app/tool-pages/load/load-test.ts';
-import type { ChecklistRun } from '#model/design-review.ts';
+import type { ChecklistRun } from '#model/load/design-review.ts';
 import { openExperiment } from '#ui/pages/load/use-load-test.ts';
 
 interface Detour {

@@ -2,7 +2,7 @@
 import { lastMessagesOfRounds } from '#app/narration/rounds/narrator.ts';
 import { loseLastMessages } from '#app/play/stepping/lose-messages.ts';
 import { isRecording } from '#app/state.ts';
-import type { Round } from '#model/story.ts';
+import type { Round } from '#model/story/story.ts';
 import { useController } from '#ui/run/use-controller.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { useLabState, useStrings } from '#ui/shared/use-lab.ts';

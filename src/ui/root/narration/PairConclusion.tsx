@@ -10,7 +10,7 @@ import { whyOf } from '#app/play/stepping/why-state.ts';
 import { canWatchFromStart } from '#app/site/address/received-run.ts';
 import { displayWidth } from '#base/display-width.ts';
 import { joinSentences, withLabel } from '#base/prose.ts';
-import type { Conclusion } from '#model/conclusion.ts';
+import type { Conclusion } from '#model/story/conclusion.ts';
 import compare from '#ui/run/compare/compare.module.css';
 import { compareStrings } from '#ui/run/compare/strings/en.ts';
 import { LineLink } from '#ui/run/LineLink.tsx';

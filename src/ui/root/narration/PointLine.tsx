@@ -2,7 +2,7 @@
 import { useMemo } from 'react';
 import { withLabel } from '#base/prose.ts';
 import { hasWorkload } from '#model/clients.ts';
-import type { Round } from '#model/story.ts';
+import type { Round } from '#model/story/story.ts';
 import { useControl } from '#ui/run/use-controller.ts';
 import { useReading } from '#ui/run/use-round.ts';
 import { useLabState, useStrings } from '#ui/shared/use-lab.ts';

@@ -3,7 +3,7 @@ import { useStore } from 'zustand';
 import type { GuidePlayer } from '#app/learn/guide/guide-player.ts';
 import type { GuideDisplay } from '#app/learn/guide/guide-state.ts';
 import { joinSentences } from '#base/prose.ts';
-import type { Round } from '#model/story.ts';
+import type { Round } from '#model/story/story.ts';
 import { guideStrings } from '#ui/run/guide/strings/en.ts';
 import { useAnswerBySelection } from '#ui/run/guide/use-answer-by-selection.ts';
 import { useControl } from '#ui/run/use-controller.ts';

@@ -2,7 +2,7 @@ import { useMemo } from 'react';
 import { offersRule } from '#app/play/stepping/experiments.ts';
 import { tellConclusion, type ToldConclusion } from '#app/play/stepping/told-conclusion.ts';
 import type { Branch } from '#app/run/branch.ts';
-import type { Conclusion } from '#model/conclusion.ts';
+import type { Conclusion } from '#model/story/conclusion.ts';
 import { useControl } from '#ui/run/use-controller.ts';
 import { useReading } from '#ui/run/use-round.ts';
 

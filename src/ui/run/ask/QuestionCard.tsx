@@ -3,7 +3,7 @@ import { Popover } from '@base-ui/react/popover';
 import { X } from 'lucide-react';
 import { use, useEffect, useMemo, useRef, type RefObject } from 'react';
 import { Inquiry } from '#app/play/ask/inquiry.ts';
-import type { Panel } from '#model/panels.ts';
+import type { Panel } from '#model/panels/panels.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Questioner } from '#model/question.ts';
 import { askingOf, type Asked } from '#ui/run/asking.ts';

@@ -11,7 +11,7 @@ import { Lab } from '#app/lab.ts';
 import { InPlaceHost } from '#hosts/nodes/in-place-host.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { ScenarioPreset } from '#model/scenario-preset.ts';
-import type { Guide, Question } from '#model/guide.ts';
+import type { Guide, Question } from '#model/story/guide.ts';
 import { plugins } from '#protocols/index.ts';
 import { sample } from '#testing/sample.ts';
 import { nowOf } from '#ui/run/now.ts';

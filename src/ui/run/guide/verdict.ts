@@ -1,5 +1,5 @@
 import type { GuideState } from '#app/learn/guide/guide-state.ts';
-import type { Guide } from '#model/guide.ts';
+import type { Guide } from '#model/story/guide.ts';
 import type { GuideStrings } from './strings/en.ts';
 
 /** Describes the user's answer and whether it was right. Returns '' if there is nothing to report yet. */

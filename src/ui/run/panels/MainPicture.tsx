@@ -1,7 +1,7 @@
 /** The subject's main picture (logs, ring, lock chart and so on) at the event on screen. */
 import { useMemo } from 'react';
-import { mainPanelOf } from '#model/main-panel.ts';
-import type { Panel } from '#model/panels.ts';
+import { mainPanelOf } from '#model/panels/main-panel.ts';
+import type { Panel } from '#model/panels/panels.ts';
 import { useLabState, useView } from '#ui/shared/use-lab.ts';
 import { Filled, Fitted } from './Fitted.tsx';
 import styles from './Panels.module.css';

@@ -1,7 +1,7 @@
 /** The title of the picture, which is the menu of the subject's pictures and of the legend. */
 import { Check, ChevronDown, Pencil } from 'lucide-react';
 import { useRef } from 'react';
-import type { Panel } from '#model/panels.ts';
+import type { Panel } from '#model/panels/panels.ts';
 import { TabTips } from '#ui/shared/glossary/TabTips.tsx';
 import { lazyPart, LazyPart } from '#ui/shared/loading/lazy.tsx';
 import controls from '#ui/shared/theme/controls.module.css';

@@ -1,5 +1,5 @@
 /** Draws one panel of a plugin with the component for its kind. All kinds except logs are loaded on demand. */
-import type { Panel } from '#model/panels.ts';
+import type { Panel } from '#model/panels/panels.ts';
 import { GlossaryLabel } from '#ui/shared/glossary/GlossaryLabel.tsx';
 import { lazyPart, LazyPart } from '#ui/shared/loading/lazy.tsx';
 import { LogGrid } from './logs/LogGrid.tsx';

@@ -1,6 +1,6 @@
 /** The State tab: the selected node or message, or else all servers, and the plugin's tables. */
 import { rosterOf } from '#app/plugins/plugin-view.ts';
-import type { Panel } from '#model/panels.ts';
+import type { Panel } from '#model/panels/panels.ts';
 import { useNow } from '#ui/run/now.ts';
 import { lazyPart, LazyPart } from '#ui/shared/loading/lazy.tsx';
 import { useLabState, useStrings, useView } from '#ui/shared/use-lab.ts';

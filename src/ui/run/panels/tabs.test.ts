@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Panel } from '#model/panels.ts';
+import type { Panel } from '#model/panels/panels.ts';
 import { dividePanels, offerPictures } from './tabs.ts';
 
 const base = (id: string, tab?: string) => ({ id, title: `${id}!`, empty: '', ...(tab === undefined ? {} : { tab }) });

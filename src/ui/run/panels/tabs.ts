@@ -1,7 +1,7 @@
 /** How a plugin's panels are divided between the pictures and the State tab. */
 import { panelIdsIn } from '#app/screen/scenario-picture.ts';
 import { groupBy } from '#base/maps.ts';
-import type { Panel } from '#model/panels.ts';
+import type { Panel } from '#model/panels/panels.ts';
 
 /** The id of the chart of terms, which every plugin with epochs gets in addition to its own pictures. */
 export const TERMS = 'terms';

@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
 import { useStore } from 'zustand';
 import { panelsOf } from '#app/plugins/plugin-view.ts';
-import type { Panel } from '#model/panels.ts';
+import type { Panel } from '#model/panels/panels.ts';
 import { pacedStoreOf } from '#ui/run/paced.ts';
 import { useComparison } from '#ui/shared/hooks/use-comparison.ts';
 import { useLab, useLabState } from '#ui/shared/use-lab.ts';

@@ -2,7 +2,7 @@ import { useMemo } from 'react';
 import { shallow } from 'zustand/shallow';
 import { panelsOf } from '#app/plugins/plugin-view.ts';
 import { violatedAt } from '#app/run/branch.ts';
-import type { Panel } from '#model/panels.ts';
+import type { Panel } from '#model/panels/panels.ts';
 import type { View } from '#model/view.ts';
 import type { Moment } from '#model/world.ts';
 import { useNow } from '#ui/run/now.ts';

@@ -1,6 +1,6 @@
 import { useStore } from 'zustand';
 import { panelIdsIn, scenarioPictureOf } from '#app/screen/scenario-picture.ts';
-import { mainPanelOf } from '#model/main-panel.ts';
+import { mainPanelOf } from '#model/panels/main-panel.ts';
 import { useNow } from '#ui/run/now.ts';
 import { useOpenQuestion } from '#ui/run/use-controller.ts';
 import { useLab, useLabState, useProtocolStrings, useStrings, useView } from '#ui/shared/use-lab.ts';

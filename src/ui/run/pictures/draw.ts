@@ -10,7 +10,7 @@ import type { LabState } from '#app/state.ts';
 import type { Size } from '#base/geometry.ts';
 import type { Millis } from '#model/protocol.ts';
 import type { StageView } from '#model/stage-view.ts';
-import type { Round } from '#model/story.ts';
+import type { Round } from '#model/story/story.ts';
 import { cutToWidth, textWidth } from '#base/text-width.ts';
 import { measureStrings } from '#ui/shared/format/strings/en.ts';
 import { drawDiagrams, type DiagramOptions } from './diagram-picture.ts';

@@ -1,7 +1,7 @@
 /** Folds the logs for a saved picture, which has fewer marks than the page. */
 import { fateOf, type CellFate } from '#app/play/ask/fate.ts';
 import type { Inquiry } from '#app/play/ask/inquiry.ts';
-import type { LogRow } from '#model/panels.ts';
+import type { LogRow } from '#model/panels/panels.ts';
 import { countCovered, isFinal, type IndexRange } from '#ui/run/panels/logs/columns.ts';
 import { foldColumns, pileOf } from '#ui/run/panels/logs/folds.ts';
 import { labelPile, labelSnapshot, type LogStrings } from '#ui/run/panels/logs/labels.ts';

@@ -3,7 +3,7 @@ import { marksToExplain } from '#app/play/ask/fate.ts';
 import { hasQuestions, loadInquire } from '#app/play/ask/load-inquiry.ts';
 import { panelsOf } from '#app/plugins/plugin-view.ts';
 import type { LabState } from '#app/state.ts';
-import type { LogPanel } from '#model/panels.ts';
+import type { LogPanel } from '#model/panels/panels.ts';
 import { labelColumn } from '#ui/run/panels/logs/labels.ts';
 import { epochWordOf, findOnlyLogs } from '#ui/run/panels/logs/log-table.ts';
 import { panelStrings } from '#ui/run/panels/strings/en.ts';

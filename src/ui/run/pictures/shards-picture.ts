@@ -5,7 +5,7 @@ import type { LabState } from '#app/state.ts';
 import type { Size } from '#base/geometry.ts';
 import { joinPhrases } from '#base/prose.ts';
 import { cutToWidth } from '#base/text-width.ts';
-import type { Remark, ShardCell, ShardsPanel } from '#model/shards-panel.ts';
+import type { Remark, ShardCell, ShardsPanel } from '#model/panels/shards-panel.ts';
 import { configTextOf, fitCell, layoutGrid } from '#ui/run/panels/kinds/shards/layout.ts';
 import type { Palette } from '#ui/shared/drawing/palette.ts';
 import { MARGIN } from './footer.ts';

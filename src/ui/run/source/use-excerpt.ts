@@ -9,7 +9,7 @@ import { stepOfEvent, stepOfRound, type ShownStep } from '#app/play/code/steps.t
 import { whyOf } from '#app/play/stepping/why-state.ts';
 import { momentOf } from '#app/state.ts';
 import { showsEvents } from '#app/play/stepping/timeline-view.ts';
-import type { Round } from '#model/story.ts';
+import type { Round } from '#model/story/story.ts';
 import type { Moment } from '#model/world.ts';
 import { useNow } from '#ui/run/now.ts';
 import { useCaptionEvent } from '#ui/run/use-caption.ts';

@@ -5,7 +5,7 @@
 import { expect, test } from 'vitest';
 import { readingOf } from '#app/narration/rounds/stops.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
-import type { Round } from '#model/story.ts';
+import type { Round } from '#model/story/story.ts';
 import { parsePlan } from '#model/text.ts';
 import { DEFAULT_NETWORK } from '#model/trace.ts';
 import paxos from '#protocols/paxos/index.ts';

@@ -2,7 +2,7 @@
 import { extent, line, max, scaleLinear } from 'd3';
 import { useId, useRef } from 'react';
 import { joinPhrases, withLabel } from '#base/prose.ts';
-import type { Series } from '#model/charts.ts';
+import type { Series } from '#model/panels/charts.ts';
 import { useSize } from '#ui/shared/hooks/use-size.ts';
 import styles from './charts.module.css';
 import { Grid } from './plots.tsx';

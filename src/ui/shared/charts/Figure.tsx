@@ -1,7 +1,7 @@
 /** One chart with its title and legend. The legend also shows the values under the cursor. */
 import { scaleLinear } from 'd3';
 import { memo, useId, type ReactNode } from 'react';
-import type { Chart, TimeCharts } from '#model/charts.ts';
+import type { Chart, TimeCharts } from '#model/panels/charts.ts';
 import { useStrings } from '#ui/shared/use-lab.ts';
 import styles from './charts.module.css';
 import { Heat, Lines, Rows, rowsHeight, Swatch } from './plots.tsx';

@@ -2,8 +2,8 @@
 import { scaleLinear } from 'd3';
 import { useRef, useState, type PointerEvent, type ReactNode } from 'react';
 import { displayWidth } from '#base/display-width.ts';
-import type { TimeCharts } from '#model/charts.ts';
-import { BUCKET_MS } from '#model/load.ts';
+import type { TimeCharts } from '#model/panels/charts.ts';
+import { BUCKET_MS } from '#model/load/load.ts';
 import type { Millis } from '#model/protocol.ts';
 import { useSize } from '#ui/shared/hooks/use-size.ts';
 import controls from '#ui/shared/theme/controls.module.css';

@@ -1,7 +1,7 @@
 /** Parts of a whole, stacked over time. Each has its own lightness and pattern, so the chart can be read in greyscale. */
 import { area, max, range, sum } from 'd3';
 import { useId } from 'react';
-import type { Layer, Series, StackChart } from '#model/charts.ts';
+import type { Layer, Series, StackChart } from '#model/panels/charts.ts';
 import styles from './charts.module.css';
 import { Clipped, Grid, type PlotProps } from './plots.tsx';
 import { countColumns } from './read-out.ts';

@@ -2,7 +2,7 @@
 import { scaleLinear } from 'd3';
 import { useId, useMemo, useRef, useState, type KeyboardEvent, type MouseEvent, type PointerEvent } from 'react';
 import { withLabel } from '#base/prose.ts';
-import type { TimeCharts as Data } from '#model/charts.ts';
+import type { TimeCharts as Data } from '#model/panels/charts.ts';
 import type { Millis } from '#model/protocol.ts';
 import { useSize } from '#ui/shared/hooks/use-size.ts';
 import controls from '#ui/shared/theme/controls.module.css';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Chart, TimeMark } from '#model/charts.ts';
+import type { Chart, TimeMark } from '#model/panels/charts.ts';
 import { countColumns, readColumn, summarise } from './read-out.ts';
 import { formatValue, logAxis, placeMarks } from './scales.ts';
 import { chartStrings } from './strings/en.ts';

@@ -2,7 +2,7 @@
 import { area, extent, line, max, maxIndex, range } from 'd3';
 import { useId, type ReactNode } from 'react';
 import { cutToColumns, displayWidth } from '#base/display-width.ts';
-import type { HeatMap, LineChart, RowChart, Series } from '#model/charts.ts';
+import type { HeatMap, LineChart, RowChart, Series } from '#model/panels/charts.ts';
 import styles from './charts.module.css';
 import { spreadOf } from './read-out.ts';
 import { colourOf, formatNumber, linearAxis, logAxis, MARGIN, type Scale, type ValueAxis } from './scales.ts';

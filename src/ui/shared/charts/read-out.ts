@@ -1,7 +1,7 @@
 /** What a chart says in words: its values in one column, and a summary for people who cannot see it. */
 import { extent, maxIndex } from 'd3';
 import { joinPhrases, joinSentences, withLabel } from '#base/prose.ts';
-import type { Chart, HeatMap, Series, TimeCharts } from '#model/charts.ts';
+import type { Chart, HeatMap, Series, TimeCharts } from '#model/panels/charts.ts';
 import type { Millis } from '#model/protocol.ts';
 import { formatIn, formatNumber, formatValue } from './scales.ts';
 import type { chartStrings } from './strings/en.ts';

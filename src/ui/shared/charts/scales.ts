@@ -1,7 +1,7 @@
 /** Scales, colours and number formats that all charts share. */
 import { format, scaleLinear, scaleLog, type ScaleContinuousNumeric } from 'd3';
 import { displayWidth } from '#base/display-width.ts';
-import type { Series, TimeMark } from '#model/charts.ts';
+import type { Series, TimeMark } from '#model/panels/charts.ts';
 import { memberColour } from '#ui/shared/theme/placement-colours.ts';
 
 export type Scale = ScaleContinuousNumeric<number, number>;

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { loadVoice } from '#app/narration/rounds/voice.ts';
 import { items } from '#base/sequence.ts';
 import type { Operation } from '#checks/history.ts';
-import type { Summary, WriteStatus } from '#model/conclusion.ts';
+import type { Summary, WriteStatus } from '#model/story/conclusion.ts';
 import type { Outcome, Plain } from '#model/protocol.ts';
 import raft from '#protocols/raft/index.ts';
 import { playVariation } from '#testing/golden-runs.ts';

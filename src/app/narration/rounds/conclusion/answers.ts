@@ -3,8 +3,16 @@ import type { Branch } from '#app/run/branch.ts';
 import { conclusionStrings } from '#app/narration/rounds/strings/en-conclusion.ts';
 import type { Voice } from '#app/narration/rounds/voice.ts';
 import { joinSentences } from '#base/prose.ts';
-import { hasSucceeded } from '#model/conclusion.ts';
-import type { Answer, AskedQuestion, EndOfRun, Statement, Suggestion, Summary, WriteFate } from '#model/conclusion.ts';
+import { hasSucceeded } from '#model/story/conclusion.ts';
+import type {
+  Answer,
+  AskedQuestion,
+  EndOfRun,
+  Statement,
+  Suggestion,
+  Summary,
+  WriteFate,
+} from '#model/story/conclusion.ts';
 import type { Outcome } from '#model/protocol.ts';
 import { rankStatements, topicsOf } from './ranking.ts';
 import { findStale, tellRequest } from './requests.ts';

@@ -5,7 +5,7 @@ import type { Branch } from '#app/run/branch.ts';
 import { joinSentences } from '#base/prose.ts';
 import type { Operation } from '#checks/history.ts';
 import { stopsRequests } from '#model/clients.ts';
-import type { ConclusionLine } from '#model/conclusion.ts';
+import type { ConclusionLine } from '#model/story/conclusion.ts';
 import { FIXED_LANGUAGE } from '#model/language.ts';
 import { serverOf } from '#model/operation.ts';
 import { isLinkOpen, reaches } from '#model/reach.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { storyStrings } from '#app/narration/rounds/strings/en.ts';
 import { parsePlan } from '#model/text.ts';
-import type { Conclusion } from '#model/conclusion.ts';
+import type { Conclusion } from '#model/story/conclusion.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import etcdLock from '#protocols/etcd-lock/index.ts';
 import raft from '#protocols/raft/index.ts';

@@ -8,7 +8,7 @@ import type { Voice } from '#app/narration/rounds/voice.ts';
 import { choicesToEnd, healthyLatency, networkFaultsIn, type NetworkFault } from '#app/run/network-faults.ts';
 import { joinSentences } from '#base/prose.ts';
 import type { Choice } from '#model/choice.ts';
-import type { Conclusion, EndOfRun } from '#model/conclusion.ts';
+import type { Conclusion, EndOfRun } from '#model/story/conclusion.ts';
 import { isOverLimit, type World } from '#model/world.ts';
 
 export interface Conditions {

@@ -8,7 +8,7 @@ import { getOwn } from '#base/own.ts';
 import { joinSentences } from '#base/prose.ts';
 import { PROMISES } from '#checks/properties.ts';
 import { worstResult } from '#checks/property-states.ts';
-import type { FailedProperty, Harms, Statement } from '#model/conclusion.ts';
+import type { FailedProperty, Harms, Statement } from '#model/story/conclusion.ts';
 import type { Language } from '#model/language.ts';
 import { topicsOf } from './ranking.ts';
 

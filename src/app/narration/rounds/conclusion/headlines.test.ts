@@ -6,7 +6,7 @@
 import { expect, test } from 'vitest';
 import { failureSince, outlookSince, tellEarlierFailure } from '#app/narration/rounds/news.ts';
 import { isolate } from '#kernel/partitions.ts';
-import type { LogPanel } from '#model/panels.ts';
+import type { LogPanel } from '#model/panels/panels.ts';
 import { parsePlan } from '#model/text.ts';
 import paxos from '#protocols/paxos/index.ts';
 import primaryBackup from '#protocols/primary-backup/index.ts';

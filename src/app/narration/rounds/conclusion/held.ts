@@ -3,7 +3,7 @@ import { conclusionStrings } from '#app/narration/rounds/strings/en-conclusion.t
 import type { Voice } from '#app/narration/rounds/voice.ts';
 import { messageName } from '#app/plugins/notation.ts';
 import { viewOf } from '#app/plugins/plugin-view.ts';
-import type { Statement } from '#model/conclusion.ts';
+import type { Statement } from '#model/story/conclusion.ts';
 import type { World } from '#model/world.ts';
 
 export function tellHeld({ plugin, language }: Voice, { packets }: World): readonly Statement[] {

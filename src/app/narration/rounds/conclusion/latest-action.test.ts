@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { conclusionsOf, readingOf } from '#app/narration/rounds/stops.ts';
 import { finaleAt } from '#app/play/stepping/experiments.ts';
-import type { Conclusion } from '#model/conclusion.ts';
+import type { Conclusion } from '#model/story/conclusion.ts';
 import { parse, parsePlan } from '#model/text.ts';
 import raft from '#protocols/raft/index.ts';
 import zab from '#protocols/zab/index.ts';

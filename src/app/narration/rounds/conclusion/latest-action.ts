@@ -8,7 +8,7 @@ import { displayWidth } from '#base/display-width.ts';
 import { groupBy } from '#base/maps.ts';
 import { joinSentences } from '#base/prose.ts';
 import { stopsRequests } from '#model/clients.ts';
-import { WIDEST_HEADLINE, type EndOfRun, type Statement } from '#model/conclusion.ts';
+import { WIDEST_HEADLINE, type EndOfRun, type Statement } from '#model/story/conclusion.ts';
 import type { NodeId, OpId } from '#model/protocol.ts';
 import { isLinkOpen } from '#model/reach.ts';
 import { serverStatusStrings } from '#model/strings/en-server-status.ts';

@@ -5,7 +5,7 @@
  */
 import { describe, expect, test } from 'vitest';
 import { loadVoice } from '#app/narration/rounds/voice.ts';
-import type { WriteFate } from '#model/conclusion.ts';
+import type { WriteFate } from '#model/story/conclusion.ts';
 import { parsePlan } from '#model/text.ts';
 import multiPaxos from '#protocols/multi-paxos/index.ts';
 import raft from '#protocols/raft/index.ts';

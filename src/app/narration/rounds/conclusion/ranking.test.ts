@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Statement } from '#model/conclusion.ts';
+import type { Statement } from '#model/story/conclusion.ts';
 import { rankStatements } from './ranking.ts';
 
 test('rankStatements drops a statement for its topics, and never for being part of another sentence', () => {

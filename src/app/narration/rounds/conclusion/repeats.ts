@@ -1,7 +1,7 @@
 /** The writes that were applied more than once, because the network duplicated their requests. */
 import { conclusionStrings } from '#app/narration/rounds/strings/en-conclusion.ts';
 import type { Voice } from '#app/narration/rounds/voice.ts';
-import type { EndOfRun, Statement } from '#model/conclusion.ts';
+import type { EndOfRun, Statement } from '#model/story/conclusion.ts';
 import type { OpId } from '#model/protocol.ts';
 import type { Moment } from '#model/world.ts';
 import { requestIn } from './request-path.ts';

@@ -1,8 +1,8 @@
 /** What the last write has achieved, where "it is committed" would mislead. */
 import { conclusionStrings, type ConclusionStrings } from '#app/narration/rounds/strings/en-conclusion.ts';
 import type { Voice } from '#app/narration/rounds/voice.ts';
-import { keyValueAccesses, type Access } from '#model/accesses.ts';
-import { hasSucceeded, requestInFocus, type EndOfRun, type Statement } from '#model/conclusion.ts';
+import { keyValueAccesses, type Access } from '#model/story/accesses.ts';
+import { hasSucceeded, requestInFocus, type EndOfRun, type Statement } from '#model/story/conclusion.ts';
 import { areConcurrent, type Operation } from '#model/operation.ts';
 import { resultText } from '#model/result.ts';
 import { assignmentsIn } from '#model/strings/en-phrases.ts';

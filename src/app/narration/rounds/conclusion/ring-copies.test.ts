@@ -8,7 +8,7 @@ import { loadVoice } from '#app/narration/rounds/voice.ts';
 import { panelsOf } from '#app/plugins/plugin-view.ts';
 import type { Branch } from '#app/run/branch.ts';
 import { toObject } from '#base/key-table.ts';
-import type { RingPanel } from '#model/panels.ts';
+import type { RingPanel } from '#model/panels/panels.ts';
 import { parsePlan } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';
 import ring from '#protocols/ring/index.ts';

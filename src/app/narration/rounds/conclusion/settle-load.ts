@@ -1,7 +1,7 @@
 /** Finds the event at which a run under load concludes. Its picture never settles, because requests keep coming. */
 import type { Reading } from '#app/narration/rounds/reading.ts';
 import type { Branch } from '#app/run/branch.ts';
-import type { Concluder } from '#model/conclusion.ts';
+import type { Concluder } from '#model/story/conclusion.ts';
 import type { World } from '#model/world.ts';
 import { momentsAfter } from '#app/run/simulate.ts';
 

@@ -5,7 +5,7 @@ import type { Branch } from '#app/run/branch.ts';
 import { timeoutsAt } from '#app/run/timeouts.ts';
 import { groupBy } from '#base/maps.ts';
 import { raisedTimes } from '#model/changed-settings.ts';
-import type { Conclusion, EndOfRun, Summary } from '#model/conclusion.ts';
+import type { Conclusion, EndOfRun, Summary } from '#model/story/conclusion.ts';
 import { SETTING_KEYS } from '#model/setting-names.ts';
 
 /**

@@ -8,7 +8,7 @@ import { extend, firstBranch } from '#app/run/branch.ts';
 import { loadVoice } from '#app/narration/rounds/voice.ts';
 import { play } from '#kernel/replay.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
-import type { WriteFate } from '#model/conclusion.ts';
+import type { WriteFate } from '#model/story/conclusion.ts';
 import paxos from '#protocols/paxos/index.ts';
 import raft from '#protocols/raft/index.ts';
 import ring from '#protocols/ring/index.ts';

@@ -5,7 +5,7 @@ import { displayWidth } from '#base/display-width.ts';
 import { groupBy } from '#base/maps.ts';
 import { joinSentences, withFullStop } from '#base/prose.ts';
 import type { Operation } from '#checks/history.ts';
-import { hasSucceeded, WIDEST_HEADLINE } from '#model/conclusion.ts';
+import { hasSucceeded, WIDEST_HEADLINE } from '#model/story/conclusion.ts';
 import type {
   ConcludedWrite,
   Concluder,
@@ -14,7 +14,7 @@ import type {
   Statement,
   Summary,
   WriteStatus,
-} from '#model/conclusion.ts';
+} from '#model/story/conclusion.ts';
 import type { NodeId, Outcome } from '#model/protocol.ts';
 import type { Moment } from '#model/world.ts';
 import { countEach, isAwaited, obstacleTo } from './clients.ts';

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { tellBranch } from '#app/narration/rounds/tell-run.ts';
 import { transcriptOf } from '#app/narration/rounds/transcript.ts';
-import type { Round } from '#model/story.ts';
+import type { Round } from '#model/story/story.ts';
 import { plugins } from '#protocols/index.ts';
 import paxos from '#protocols/paxos/index.ts';
 import raft from '#protocols/raft/index.ts';

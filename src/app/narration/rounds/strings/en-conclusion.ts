@@ -1,7 +1,7 @@
 /** The sentences of a conclusion that belong to no particular protocol, and the labels of its experiments. */
 import { capitalise, exactDuration, formatNumber, groupedQuantity, joinList, plural } from '#base/english.ts';
 import type { TimeLimit } from '#checks/timeouts.ts';
-import type { WriteFate } from '#model/conclusion.ts';
+import type { WriteFate } from '#model/story/conclusion.ts';
 import { defineStrings } from '#model/language.ts';
 import type { NodeId, Outcome } from '#model/protocol.ts';
 import type { SettingNames } from '#model/setting-names.ts';

@@ -7,7 +7,7 @@ import { beatsIn } from '#app/play/stepping/round-at.ts';
 import { extendTracks, tracksOf, type Tracks } from '#app/play/tracks/tracks.ts';
 import { viewOf } from '#app/plugins/plugin-view.ts';
 import { countWhile } from '#base/binary-search.ts';
-import type { Round } from '#model/story.ts';
+import type { Round } from '#model/story/story.ts';
 
 export interface NumberedRound extends Round {
   readonly number: number;

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { extend, firstBranch, type Branch } from '#app/run/branch.ts';
 import { clusterOf } from '#app/plugins/plugin-view.ts';
 import { apply } from '#kernel/kernel.ts';
-import type { Panel } from '#model/panels.ts';
+import type { Panel } from '#model/panels/panels.ts';
 import { parse } from '#model/text.ts';
 import { DEFAULT_NETWORK } from '#model/trace.ts';
 import plugin from '#protocols/attached/index.ts';

@@ -5,7 +5,7 @@ import { linesAhead, waitsForLeader } from '#model/detours.ts';
 import type { Language } from '#model/language.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { contactsOf, runningAmong } from '#model/reach.ts';
-import type { Prediction } from '#model/story.ts';
+import type { Prediction } from '#model/story/story.ts';
 import type { Scenario } from '#model/trace.ts';
 import { isStopped, type World } from '#model/world.ts';
 import type { ClientState } from '#protocols/shared/client/node/client.ts';

@@ -1,7 +1,7 @@
 /** Where clients can write, for the outlooks and conclusions of stores that have no single replicated log. */
-import type { Statement } from '#model/conclusion.ts';
+import type { Statement } from '#model/story/conclusion.ts';
 import type { NodeId } from '#model/protocol.ts';
-import type { Prediction } from '#model/story.ts';
+import type { Prediction } from '#model/story/story.ts';
 
 /** A new write succeeds, does not succeed, or at least has to wait for a timeout or another server. */
 export interface WriteExpectation {

@@ -2,7 +2,7 @@
 import type { CommandLanguage } from '#model/spec.ts';
 import type { Plain } from '#model/protocol.ts';
 import { resultText } from '#model/result.ts';
-import type { Field } from '#model/panels.ts';
+import type { Field } from '#model/panels/panels.ts';
 import type { MessageView, NodeView } from '#model/view.ts';
 import type { ClientState } from '#protocols/shared/client/node/client.ts';
 import type { ClientMessage } from '#protocols/shared/client/node/wire.ts';

@@ -1,7 +1,7 @@
 /** The conditions under which an outlook may say that something can happen. */
 import type { NodeId } from '#model/protocol.ts';
 import { reaches } from '#model/reach.ts';
-import type { Prediction } from '#model/story.ts';
+import type { Prediction } from '#model/story/story.ts';
 import type { Scenario } from '#model/trace.ts';
 import { endsOf, type World } from '#model/world.ts';
 

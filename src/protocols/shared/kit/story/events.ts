@@ -1,6 +1,6 @@
 /** What the lines of a story read from the effects of an event. */
 import type { NodeId } from '#model/protocol.ts';
-import type { Scene } from '#model/story.ts';
+import type { Scene } from '#model/story/story.ts';
 
 /** The receivers of the event's messages of one type. */
 export function receiversOf<M extends { readonly type: string }>(

@@ -1,5 +1,5 @@
 /** Brings the arguments behind the questions into the conclusion, and tells what became of the entries of the initial logs. */
-import type { EndOfRun, Statement } from '#model/conclusion.ts';
+import type { EndOfRun, Statement } from '#model/story/conclusion.ts';
 import type { Language } from '#model/language.ts';
 import type { Env, NodeId } from '#model/protocol.ts';
 import type { CellStatus, Questioner } from '#model/question.ts';

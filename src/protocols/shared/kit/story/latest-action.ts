@@ -1,6 +1,6 @@
 /** The user's latest action, for a conclusion that tells what has happened since. */
 import { CATEGORY } from '#model/choice.ts';
-import type { EndOfRun } from '#model/conclusion.ts';
+import type { EndOfRun } from '#model/story/conclusion.ts';
 import type { Language } from '#model/language.ts';
 import type { Operation } from '#model/operation.ts';
 import { isLinkOpen } from '#model/reach.ts';

@@ -6,7 +6,7 @@ import { clientsIn } from '#model/clients.ts';
 import type { Language } from '#model/language.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { contactsOf, reaches, runningAmong } from '#model/reach.ts';
-import type { Prediction } from '#model/story.ts';
+import type { Prediction } from '#model/story/story.ts';
 import type { Scenario } from '#model/trace.ts';
 import type { World } from '#model/world.ts';
 import { outlookStrings } from '#protocols/shared/kit/strings/en-outlook.ts';

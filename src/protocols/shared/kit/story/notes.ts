@@ -1,6 +1,6 @@
 /** Helpers for the lines of a story. */
 import type { NodeId, Params } from '#model/protocol.ts';
-import type { Line, Scene } from '#model/story.ts';
+import type { Line, Scene } from '#model/story/story.ts';
 
 /** The parameters of all of the event's notes with this name. */
 export function notesOf<N, S, M, D, K extends keyof N>({ moment }: Scene<N, S, M, D>, note: K): readonly N[K][] {

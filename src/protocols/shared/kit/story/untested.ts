@@ -1,6 +1,6 @@
 /** Finds the fault or repair that no request has tested yet. */
 import { CATEGORY } from '#model/choice.ts';
-import type { EndOfRun } from '#model/conclusion.ts';
+import type { EndOfRun } from '#model/story/conclusion.ts';
 import type { Identified } from '#model/wording.ts';
 
 /** The event of the latest fault, repair or operator's command, if it came after event `requested`. */

@@ -1,6 +1,6 @@
 /** What became of a write in a replicated log. Raft, ZAB and Multi-Paxos report its history, and this decides its fate. */
 import { withoutFullStop } from '#base/prose.ts';
-import type { EndOfRun, Summary, WriteStatus } from '#model/conclusion.ts';
+import type { EndOfRun, Summary, WriteStatus } from '#model/story/conclusion.ts';
 import type { Language } from '#model/language.ts';
 import type { NodeId, OpId } from '#model/protocol.ts';
 import { contactsOf } from '#model/reach.ts';

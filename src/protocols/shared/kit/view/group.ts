@@ -2,7 +2,7 @@
  * The view of a log that is embedded in another protocol. It takes projected records and events
  * (`kit/verify/group.ts`).
  */
-import type { LogPanel, MatrixPanel } from '#model/panels.ts';
+import type { LogPanel, MatrixPanel } from '#model/panels/panels.ts';
 import type { Fact, Plain } from '#model/protocol.ts';
 import type { LegendEntry, LegendMark, MessageView, NodeView } from '#model/view.ts';
 import type { Moment, NodeRecord } from '#model/world.ts';

@@ -1,5 +1,5 @@
 /** Corrects the picture of a log that has lost committed entries, which it would otherwise show as the winners. */
-import type { LogCell, LogPanel } from '#model/panels.ts';
+import type { LogCell, LogPanel } from '#model/panels/panels.ts';
 import type { NodeId } from '#model/protocol.ts';
 
 interface LostCommits {

@@ -1,5 +1,5 @@
 /** Building blocks for panels: tables with translated headings, and the statements below them. */
-import type { Severity, Statement, TablePanel } from '#model/panels.ts';
+import type { Severity, Statement, TablePanel } from '#model/panels/panels.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { isStopped, linkId, type Packet, type World } from '#model/world.ts';
 

@@ -1,6 +1,6 @@
 /** The parts of a view that all plugins share: clients, crashed servers, legends and titled fields. */
 import type { CommandLanguage } from '#model/spec.ts';
-import type { Field } from '#model/panels.ts';
+import type { Field } from '#model/panels/panels.ts';
 import type { NodeId } from '#model/protocol.ts';
 import type { LegendMark, NodeView, View } from '#model/view.ts';
 import type { NodeRecord } from '#model/world.ts';

@@ -1,6 +1,6 @@
 /** Finds a drop in throughput that began with a fault, in the whole seconds that the chart shows. */
-import type { ServiceFacts } from '#model/load-headline.ts';
-import { BUCKET_MS } from '#model/load.ts';
+import type { ServiceFacts } from '#model/load/load-headline.ts';
+import { BUCKET_MS } from '#model/load/load.ts';
 import type { Millis } from '#model/protocol.ts';
 import { ONSET_MS } from './fault-periods.ts';
 

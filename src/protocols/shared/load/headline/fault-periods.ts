@@ -1,6 +1,6 @@
 /** Finds how long each fault of a plan was in force, from the marks of a run. */
 import type { Choice } from '#model/choice.ts';
-import type { Mark } from '#model/load.ts';
+import type { Mark } from '#model/load/load.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
 import { linkId } from '#model/world.ts';
 

@@ -1,7 +1,7 @@
 /** The headline of a measured run: wrong answers, or else what did the most harm, or else its speed. */
 import { joinSentences } from '#base/prose.ts';
 import { inEachLanguage, type Language, type Localized } from '#model/language.ts';
-import type { HeadlineWriter, LoadHeadline, MeasuredFacts } from '#model/load-headline.ts';
+import type { HeadlineWriter, LoadHeadline, MeasuredFacts } from '#model/load/load-headline.ts';
 import { headlineStrings, type HeadlineStrings } from '#protocols/shared/load/strings/en-headline.ts';
 import { findTroubles, isHarmed, tellPeriod, textOf, type Trouble } from './troubles.ts';
 

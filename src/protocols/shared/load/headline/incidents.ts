@@ -6,9 +6,9 @@
  */
 import { groupBy } from '#base/maps.ts';
 import { nodesOf } from '#model/choice-nodes.ts';
-import type { ServiceFacts, Unserved } from '#model/load-headline.ts';
-import { BUCKET_MS } from '#model/load.ts';
-import type { Outage } from '#model/outage.ts';
+import type { ServiceFacts, Unserved } from '#model/load/load-headline.ts';
+import { BUCKET_MS } from '#model/load/load.ts';
+import type { Outage } from '#model/load/outage.ts';
 import type { Millis } from '#model/protocol.ts';
 import { findDrop, sumBetween, type Drop, type Period } from './drop.ts';
 import { faultPeriods, ONSET_MS, otherChanges, type FaultPeriod } from './fault-periods.ts';

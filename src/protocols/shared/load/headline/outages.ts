@@ -1,7 +1,7 @@
 /** Turns the states in which a part cannot serve into periods. It looks at the state only after events that can matter. */
 import { CATEGORY } from '#model/choice.ts';
-import { MOST_OUTAGES, type OpenOutage, type Outage, type OutageLog } from '#model/outage.ts';
-import type { OutageCause, OutageWatch, Stoppage } from '#model/outage.ts';
+import { MOST_OUTAGES, type OpenOutage, type Outage, type OutageLog } from '#model/load/outage.ts';
+import type { OutageCause, OutageWatch, Stoppage } from '#model/load/outage.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
 import { linkId, type Moment, type World } from '#model/world.ts';
 

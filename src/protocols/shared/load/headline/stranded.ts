@@ -1,7 +1,7 @@
 /** Traces a request to a fault by where it failed: in a part that had an outage, or at a node that was stopped or failing. */
-import type { Unserved } from '#model/load-headline.ts';
-import { BUCKET_MS } from '#model/load.ts';
-import type { Outage } from '#model/outage.ts';
+import type { Unserved } from '#model/load/load-headline.ts';
+import { BUCKET_MS } from '#model/load/load.ts';
+import type { Outage } from '#model/load/outage.ts';
 import type { Millis } from '#model/protocol.ts';
 import type { FaultPeriod } from './fault-periods.ts';
 

@@ -1,8 +1,8 @@
 /** What stopped, was overloaded or failed in a run under load, with the most important first. */
 import { joinSentences } from '#base/prose.ts';
 import type { Language } from '#model/language.ts';
-import type { LoadHeadline, ServiceFacts } from '#model/load-headline.ts';
-import type { Outage, Stop } from '#model/outage.ts';
+import type { LoadHeadline, ServiceFacts } from '#model/load/load-headline.ts';
+import type { Outage, Stop } from '#model/load/outage.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
 import { sentenceIn } from '#model/sentence.ts';
 import { print } from '#model/text.ts';

@@ -1,6 +1,6 @@
 /** The load generator's state, commands, notes and rules. One generator is one client node with many users. */
 import type { SortedMap } from '#base/sorted-map.ts';
-import type { LoadClaims, Loop, RequestOutcome } from '#model/load.ts';
+import type { LoadClaims, Loop, RequestOutcome } from '#model/load/load.ts';
 import { ruleChecker, type Env, type Millis, type NodeId, type OpId, type Plain } from '#model/protocol.ts';
 import type { Sentence } from '#model/sentence.ts';
 import type { NamedTurn } from '#protocols/shared/kit/node/turn.ts';

@@ -1,7 +1,7 @@
 /** The life of one request at the client: its attempts, timeouts and retries, until it ends. */
 import { randomAt, streamNamed } from '#base/named-random.ts';
 import { firstValue, heapKey, valueAt, withoutValue, withValue } from '#base/sorted-map.ts';
-import type { RequestOutcome } from '#model/load.ts';
+import type { RequestOutcome } from '#model/load/load.ts';
 import type { Millis, NodeId, Outcome } from '#model/protocol.ts';
 import { breakerAdmits, recordAttempt } from './breaker.ts';
 import { ruleOn, type GeneratorTurn, type LoadCommand, type OpenRequest, type Workload } from './generator-state.ts';

@@ -1,5 +1,5 @@
 /** The settings of the load generator and of `withWork`. Where a setting can be switched off, 0 does that. */
-import { LOAD_LIMITS } from '#model/load.ts';
+import { LOAD_LIMITS } from '#model/load/load.ts';
 import type { Env, Setting } from '#model/protocol.ts';
 
 const MINUTE_MS = 60_000;

@@ -1,7 +1,7 @@
 /** What stopped in a stepped run under load, and how many requests it has served and failed. */
-import { ranked, type Concluder, type EndOfRun, type Statement, type Summary } from '#model/conclusion.ts';
+import { ranked, type Concluder, type EndOfRun, type Statement, type Summary } from '#model/story/conclusion.ts';
 import type { Language } from '#model/language.ts';
-import type { ServiceFacts } from '#model/load-headline.ts';
+import type { ServiceFacts } from '#model/load/load-headline.ts';
 import { latestRequest } from '#protocols/shared/kit/story/latest-action.ts';
 import { findTroubles, textOf } from '#protocols/shared/load/headline/troubles.ts';
 import { loadConclusionStrings } from '#protocols/shared/load/strings/en-conclusion.ts';

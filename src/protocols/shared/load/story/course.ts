@@ -1,6 +1,6 @@
 /** Reads from the moments of a stepped run what a measured run records as it goes. */
 import { CATEGORY } from '#model/choice.ts';
-import type { EndOfRun } from '#model/conclusion.ts';
+import type { EndOfRun } from '#model/story/conclusion.ts';
 import {
   NO_QUEUE,
   type Course,
@@ -8,10 +8,10 @@ import {
   type QueueRecord,
   type ServiceFacts,
   type Unserved,
-} from '#model/load-headline.ts';
-import { BUCKET_MS, type LoadClaims, type Measurable } from '#model/load.ts';
-import { OpenRequests } from '#model/open-requests.ts';
-import { NO_OUTAGES, type Outage } from '#model/outage.ts';
+} from '#model/load/load-headline.ts';
+import { BUCKET_MS, type LoadClaims, type Measurable } from '#model/load/load.ts';
+import { OpenRequests } from '#model/load/open-requests.ts';
+import { NO_OUTAGES, type Outage } from '#model/load/outage.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { claims } from '#protocols/shared/kit/verify/properties.ts';
 

@@ -4,7 +4,7 @@
  */
 import { valueAt } from '#base/sorted-map.ts';
 import type { NodeId, OpId } from '#model/protocol.ts';
-import type { Line, Scene } from '#model/story.ts';
+import type { Line, Scene } from '#model/story/story.ts';
 import type { World } from '#model/world.ts';
 import type { GeneratorState } from '#protocols/shared/load/node/generator-state.ts';
 

@@ -1,5 +1,5 @@
 /** The lines about load generators and work queues. Of the requests that are not followed, only first failures are told. */
-import type { Line, Scene, RoundTable } from '#model/story.ts';
+import type { Line, Scene, RoundTable } from '#model/story/story.ts';
 import { reaches } from '#model/reach.ts';
 import { everyTime, notesOf, titled } from '#protocols/shared/kit/story/notes.ts';
 import type { GeneratorNoteParams } from '#protocols/shared/load/node/generator-state.ts';

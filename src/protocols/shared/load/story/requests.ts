@@ -1,7 +1,7 @@
 /** The requests of a stepped run, from their clients' notes and states. */
 import { valuesOf } from '#base/sorted-map.ts';
-import type { EndOfRun } from '#model/conclusion.ts';
-import type { RequestOutcome } from '#model/load.ts';
+import type { EndOfRun } from '#model/story/conclusion.ts';
+import type { RequestOutcome } from '#model/load/load.ts';
 import type { Millis, OpId } from '#model/protocol.ts';
 import type { World } from '#model/world.ts';
 import { notesIn } from '#protocols/shared/kit/story/notes.ts';

@@ -1,8 +1,8 @@
 /** What has become of the requests since the user's latest action. */
 import { CATEGORY } from '#model/choice.ts';
-import { ranked, type Answer, type EndOfRun, type Statement, type Summary } from '#model/conclusion.ts';
+import { ranked, type Answer, type EndOfRun, type Statement, type Summary } from '#model/story/conclusion.ts';
 import type { Language } from '#model/language.ts';
-import type { Outage } from '#model/outage.ts';
+import type { Outage } from '#model/load/outage.ts';
 import type { NodeId, OpId } from '#model/protocol.ts';
 import type { Moment } from '#model/world.ts';
 import { nameAction } from '#protocols/shared/kit/story/latest-action.ts';

@@ -1,7 +1,7 @@
 /** The English sentences with which a run under load concludes. */
 import { formatNumber, groupedQuantity, joinList } from '#base/english.ts';
 import { defineStrings } from '#model/language.ts';
-import type { RequestOutcome } from '#model/load.ts';
+import type { RequestOutcome } from '#model/load/load.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
 import { requestName, type NamedRequest } from './en-story.ts';
 

@@ -1,8 +1,8 @@
 /** The English headlines of runs under load. Texts without a full stop are clauses, which `rest` completes. */
 import { capitalise, formatNumber, groupedQuantity, joinList, plural } from '#base/english.ts';
 import { defineStrings } from '#model/language.ts';
-import type { ServiceFacts } from '#model/load-headline.ts';
-import { MOST_OUTAGES, type Outage, type OutageCause, type Stop } from '#model/outage.ts';
+import type { ServiceFacts } from '#model/load/load-headline.ts';
+import { MOST_OUTAGES, type Outage, type OutageCause, type Stop } from '#model/load/outage.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
 
 const MOST_NAMED = 4;

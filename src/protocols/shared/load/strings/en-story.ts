@@ -1,7 +1,7 @@
 /** The English sentences of rounds about load generators and work queues. */
 import { formatNumber, groupedQuantity } from '#base/english.ts';
 import { defineStrings } from '#model/language.ts';
-import type { RequestOutcome } from '#model/load.ts';
+import type { RequestOutcome } from '#model/load/load.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
 import { does, nodeList } from '#model/strings/en-phrases.ts';
 import type { GeneratorNoteParams } from '#protocols/shared/load/node/generator-state.ts';

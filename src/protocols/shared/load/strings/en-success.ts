@@ -1,5 +1,5 @@
 /** English strings for the property that every request succeeds. */
-import type { RequestOutcome } from '#model/load.ts';
+import type { RequestOutcome } from '#model/load/load.ts';
 import type { Params } from '#model/protocol.ts';
 import { propertyTexts } from '#protocols/shared/kit/strings/texts.ts';
 import type { FailedRequest } from '#protocols/shared/load/verify/properties.ts';

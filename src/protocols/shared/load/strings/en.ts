@@ -1,6 +1,6 @@
 /** English strings for the load generator and for `withWork`. A protocol spreads each part into its own table. */
 import { capitalise, formatNumber, groupedQuantity, quantity } from '#base/english.ts';
-import type { RequestOutcome } from '#model/load.ts';
+import type { RequestOutcome } from '#model/load/load.ts';
 import { noteTexts, propertyTexts, titledTexts } from '#protocols/shared/kit/strings/texts.ts';
 import { BREAKER_WINDOW } from '#protocols/shared/load/node/breaker.ts';
 import type { GeneratorNoteParams, GeneratorRule } from '#protocols/shared/load/node/generator-state.ts';

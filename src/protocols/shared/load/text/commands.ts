@@ -1,5 +1,5 @@
 /** The commands of the load generator and of `withWork`. */
-import { LOAD_LIMITS } from '#model/load.ts';
+import { LOAD_LIMITS } from '#model/load/load.ts';
 import type { Millis, Plain } from '#model/protocol.ts';
 import type { CommandLanguage } from '#model/spec.ts';
 import { millisIn } from '#model/time-text.ts';

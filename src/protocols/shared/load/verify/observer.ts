@@ -1,7 +1,7 @@
 /** Keeps its own account of each client's requests, from the claims and the true time, for the properties to compare. */
 import { withField } from '#base/copies.ts';
 import { EMPTY_SORTED, firstValue, valueAt, withoutValue, withValue, type SortedMap } from '#base/sorted-map.ts';
-import type { LoadClaims } from '#model/load.ts';
+import type { LoadClaims } from '#model/load/load.ts';
 import type { Draft, Fact, Millis, NodeId, OpId } from '#model/protocol.ts';
 import type { Scenario } from '#model/trace.ts';
 import type { Moment } from '#model/world.ts';

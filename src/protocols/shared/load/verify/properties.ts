@@ -1,7 +1,7 @@
 /** The properties of a load generator, the rules that they depend on, and the sources of the notes. */
 import { firstValue } from '#base/sorted-map.ts';
 import { findCause } from '#model/cause.ts';
-import type { LoadClaims } from '#model/load.ts';
+import type { LoadClaims } from '#model/load/load.ts';
 import { exemptionOf, type Exemption } from '#model/property.ts';
 import type { Millis, NodeId, OpId, RuleId } from '#model/protocol.ts';
 import type { Moment } from '#model/world.ts';

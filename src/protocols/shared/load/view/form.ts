@@ -1,6 +1,6 @@
 /** The parts of the load test page's form that every protocol with a load generator and `withWork` shares. */
 import type { Language } from '#model/language.ts';
-import type { FaultTemplate, SettingGroup } from '#model/load-form.ts';
+import type { FaultTemplate, SettingGroup } from '#model/load/load-form.ts';
 import type { Setting } from '#model/protocol.ts';
 import {
   LOAD_SETTINGS,

@@ -1,7 +1,7 @@
 /** How load generators, nodes with queues and their messages are shown. */
 import { firstValue, valuesOf } from '#base/sorted-map.ts';
 import type { NodeSummary, ShownValue } from '#model/stage-view.ts';
-import type { Field } from '#model/panels.ts';
+import type { Field } from '#model/panels/panels.ts';
 import type { Millis } from '#model/protocol.ts';
 import type { MessageView, NodeView } from '#model/view.ts';
 import { labelFor } from '#protocols/shared/kit/view/stage.ts';

@@ -1,7 +1,7 @@
 /** The requests at a node with a queue, for the picture of the queues. */
 import { valuesOf } from '#base/sorted-map.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
-import type { QueuedRequest, QueueRow } from '#model/queues-panel.ts';
+import type { QueuedRequest, QueueRow } from '#model/panels/queues-panel.ts';
 import type { World } from '#model/world.ts';
 import { workConfig } from '#protocols/shared/load/node/settings.ts';
 import type { Job, Working } from '#protocols/shared/load/node/work-state.ts';

@@ -1,6 +1,6 @@
 /** The guides for the scenarios that every lock service has. Their texts are in `strings/en-guides.ts`. */
-import { defineGuides } from '#model/guide-script.ts';
-import type { Goal, Guides } from '#model/guide.ts';
+import { defineGuides } from '#model/story/guide-script.ts';
+import type { Goal, Guides } from '#model/story/guide.ts';
 import { inEachLanguage, type Language, type Localized } from '#model/language.ts';
 import { lockGuideStrings } from '#protocols/shared/locks/strings/en-guides.ts';
 

@@ -2,7 +2,7 @@
 import { joinSentences } from '#base/prose.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { resultText } from '#model/result.ts';
-import type { Line, Reply } from '#model/story.ts';
+import type { Line, Reply } from '#model/story/story.ts';
 import type { CycleNotes } from '#protocols/shared/locks/node/notes.ts';
 import type { LockStoryStrings } from '#protocols/shared/locks/strings/en-story.ts';
 import { clientIn, everyTime, rivalsOf, step, type LockLines, type LockScene } from './scene.ts';

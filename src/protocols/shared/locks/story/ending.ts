@@ -1,5 +1,5 @@
 /** What the parts of a lock's conclusion read from the end of a run. */
-import type { EndOfRun } from '#model/conclusion.ts';
+import type { EndOfRun } from '#model/story/conclusion.ts';
 import type { Millis } from '#model/protocol.ts';
 import type { World } from '#model/world.ts';
 import type { LockConclusionStrings, Silence } from '#protocols/shared/locks/strings/en-conclusion.ts';

@@ -1,5 +1,5 @@
 /** Who holds each lock at the end of a run, and who only thinks or thought so. */
-import type { Statement } from '#model/conclusion.ts';
+import type { Statement } from '#model/story/conclusion.ts';
 import { isSure, sureAmong } from '#protocols/shared/locks/verify/beliefs.ts';
 import type { BreachParams } from '#protocols/shared/locks/verify/breaches.ts';
 import { rivals } from '#protocols/shared/locks/verify/counts.ts';

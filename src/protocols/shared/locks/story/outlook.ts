@@ -1,7 +1,7 @@
 /** What a lock service can still do after a fault. */
 import type { NodeId } from '#model/protocol.ts';
 import { contactsOf, isLinkOpen, runningAmong } from '#model/reach.ts';
-import type { Prediction } from '#model/story.ts';
+import type { Prediction } from '#model/story/story.ts';
 import type { Scenario } from '#model/trace.ts';
 import type { World } from '#model/world.ts';
 import { fact, isClosed, isTimely, keepsRules } from '#protocols/shared/kit/story/conditions.ts';

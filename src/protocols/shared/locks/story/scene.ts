@@ -1,6 +1,6 @@
 /** What the lines of a lock's story read from an event. */
 import type { NodeId, Plain } from '#model/protocol.ts';
-import type { Scene, RoundTable } from '#model/story.ts';
+import type { Scene, RoundTable } from '#model/story/story.ts';
 import type { World } from '#model/world.ts';
 import type { ClientState } from '#protocols/shared/locks/node/client-turn.ts';
 import { conflict, type Mode } from '#protocols/shared/locks/node/commands.ts';

@@ -1,7 +1,7 @@
 /** Builds the story of a lock service. It tells what happens to the lock, and leaves out the log that stores it. */
-import type { AccessesOf } from '#model/accesses.ts';
+import type { AccessesOf } from '#model/story/accesses.ts';
 import { inEachLanguage, type Language, type Localized } from '#model/language.ts';
-import { defineRoundTable, type RoundTable } from '#model/story.ts';
+import { defineRoundTable, type RoundTable } from '#model/story/story.ts';
 import { explained } from '#protocols/shared/kit/story/notes.ts';
 import type { ClientState } from '#protocols/shared/locks/node/client-turn.ts';
 import type { LockCommand } from '#protocols/shared/locks/node/commands.ts';

@@ -1,5 +1,5 @@
 /** What became of the updates to the resource: whether it was harmed, or its check protected it. */
-import type { Statement } from '#model/conclusion.ts';
+import type { Statement } from '#model/story/conclusion.ts';
 import type { Millis } from '#model/protocol.ts';
 import { claims } from '#protocols/shared/kit/verify/properties.ts';
 import type { Access, LockClaims } from '#protocols/shared/locks/node/claims.ts';

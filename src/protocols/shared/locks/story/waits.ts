@@ -1,5 +1,5 @@
 /** Who waited for a lock, for how long and why. */
-import type { Statement } from '#model/conclusion.ts';
+import type { Statement } from '#model/story/conclusion.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { reaches } from '#model/reach.ts';
 import type { Moment, World } from '#model/world.ts';

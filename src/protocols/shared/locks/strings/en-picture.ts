@@ -1,6 +1,6 @@
 /** English strings for the lock chart. */
 import { joinList } from '#base/english.ts';
-import type { LockPanel } from '#model/panels.ts';
+import type { LockPanel } from '#model/panels/panels.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
 import { list } from '#protocols/shared/kit/strings/en-phrases.ts';
 import type { Disturbance, DisturbanceKind } from '#protocols/shared/locks/verify/disturbances.ts';

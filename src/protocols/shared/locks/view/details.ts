@@ -2,8 +2,8 @@
  * The details below the bars: holders, queues, the protected lists, counts, and what the service does not guarantee.
  */
 import { joinPhrases } from '#base/prose.ts';
-import type { QueuePlace } from '#model/lock-chart.ts';
-import type { LockPanel, TablePanel } from '#model/panels.ts';
+import type { QueuePlace } from '#model/panels/lock-chart.ts';
+import type { LockPanel, TablePanel } from '#model/panels/panels.ts';
 import { statement } from '#protocols/shared/kit/view/panels.ts';
 import { DISTURBANCES } from '#protocols/shared/locks/verify/disturbances.ts';
 import { grantNamed } from '#protocols/shared/locks/verify/ledger.ts';

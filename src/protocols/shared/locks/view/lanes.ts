@@ -1,5 +1,5 @@
 /** The bars of the lock chart: two per client that uses a lock, the reads and writes at the resource, the service's own rows, and faults. */
-import type { LockBar, LockLane, LockMark } from '#model/lock-chart.ts';
+import type { LockBar, LockLane, LockMark } from '#model/panels/lock-chart.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
 import { lockServers } from '#protocols/shared/locks/node/cluster.ts';
 import type { BeliefSpan } from '#protocols/shared/locks/verify/beliefs.ts';

@@ -1,5 +1,5 @@
 /** The lock chart, which is the first panel of every lock service. */
-import type { LockPanel } from '#model/panels.ts';
+import type { LockPanel } from '#model/panels/panels.ts';
 import type { Millis } from '#model/protocol.ts';
 import { countsOf, holdersOf, limitsOf, listsOf, queuesOf } from './details.ts';
 import { conflictsOf, lanesOf } from './lanes.ts';

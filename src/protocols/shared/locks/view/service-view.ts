@@ -1,7 +1,7 @@
 /** The interface through which a lock service extends the shared lock view. */
 import type { Counter } from '#model/stage-view.ts';
-import type { LockLine } from '#model/lock-chart.ts';
-import type { Panel } from '#model/panels.ts';
+import type { LockLine } from '#model/panels/lock-chart.ts';
+import type { Panel } from '#model/panels/panels.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
 import type { LegendEntry, MessageView, NodeView } from '#model/view.ts';
 import type { LockObserved } from '#protocols/shared/locks/verify/observed.ts';

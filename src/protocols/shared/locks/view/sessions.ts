@@ -1,5 +1,5 @@
 /** Views of a Raft-based service's sessions, and of its clients' search for the leader. */
-import type { Field } from '#model/panels.ts';
+import type { Field } from '#model/panels/panels.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
 import { titled } from '#protocols/shared/kit/view/view.ts';
 import type { Cluster, LockWorld } from '#protocols/shared/locks/verify/records.ts';

@@ -1,7 +1,7 @@
 /** A lock service on the stage: who holds the lock according to each server, what each client thinks, and the data. */
 import type { StageView, Label, NodeSummary, ShownValue } from '#model/stage-view.ts';
 import type { Language } from '#model/language.ts';
-import { clientColour } from '#model/lock-chart.ts';
+import { clientColour } from '#model/panels/lock-chart.ts';
 import type { NodeId, Plain } from '#model/protocol.ts';
 import type { CommandLanguage } from '#model/spec.ts';
 import { resultText } from '#model/result.ts';

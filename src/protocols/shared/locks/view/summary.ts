@@ -1,6 +1,6 @@
 /** The sentence above the chart, which says who thinks it holds a lock and to whom the service has granted it. */
 import { joinSentences } from '#base/prose.ts';
-import type { Severity, Statement } from '#model/panels.ts';
+import type { Severity, Statement } from '#model/panels/panels.ts';
 import { statement } from '#protocols/shared/kit/view/panels.ts';
 import type { BeliefSpan } from '#protocols/shared/locks/verify/beliefs.ts';
 import { grantNamed } from '#protocols/shared/locks/verify/ledger.ts';

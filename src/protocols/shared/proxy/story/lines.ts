@@ -1,6 +1,6 @@
 /** The lines about a load balancer: its choices for followed requests, and the changes in its servers' health. */
 import type { OpId } from '#model/protocol.ts';
-import type { Scene, RoundTable } from '#model/story.ts';
+import type { Scene, RoundTable } from '#model/story/story.ts';
 import { everyTime, notesOf, titled } from '#protocols/shared/kit/story/notes.ts';
 import { followed, ifFollowed } from '#protocols/shared/load/story/followed.ts';
 import type { ProxyNoteParams } from '#protocols/shared/proxy/node/notes.ts';

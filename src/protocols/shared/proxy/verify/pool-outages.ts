@@ -1,5 +1,5 @@
 /** Whether the nodes behind a balancer can get requests, for finding outages. */
-import type { OutageCause, OutageLog } from '#model/outage.ts';
+import type { OutageCause, OutageLog } from '#model/load/outage.ts';
 import type { Env, NodeId } from '#model/protocol.ts';
 import type { Moment, World } from '#model/world.ts';
 import { areConnected, obstacleAt } from '#protocols/shared/load/headline/outages.ts';

@@ -1,6 +1,6 @@
 /** The lines about keys and the client library, which the Redis lock and Redlock share. */
 import type { Language } from '#model/language.ts';
-import type { Tally } from '#model/story.ts';
+import type { Tally } from '#model/story/story.ts';
 import type { CauseOfLoss } from '#protocols/shared/locks/story/client-lines.ts';
 import {
   clientIn,

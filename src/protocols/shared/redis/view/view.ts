@@ -1,5 +1,5 @@
 /** The appearance of keys, commands and the client library in both Redis-based locks. */
-import type { Field } from '#model/panels.ts';
+import type { Field } from '#model/panels/panels.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
 import { localTime, type NodeRecord, type World } from '#model/world.ts';
 import { titled } from '#protocols/shared/kit/view/view.ts';

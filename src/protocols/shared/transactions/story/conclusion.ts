@@ -1,6 +1,6 @@
 /** What the conclusions of two-phase and three-phase commit say about their transactions. */
 import { groupBy } from '#base/maps.ts';
-import { ranked, type EndOfRun, type Statement, type Summary } from '#model/conclusion.ts';
+import { ranked, type EndOfRun, type Statement, type Summary } from '#model/story/conclusion.ts';
 import type { Language } from '#model/language.ts';
 import type { NodeId, Plain } from '#model/protocol.ts';
 import { serverConclusionStrings } from '#protocols/shared/kit/strings/en-conclusion.ts';

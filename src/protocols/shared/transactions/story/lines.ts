@@ -1,7 +1,7 @@
 /** The lines that the stories of the commit protocols share. */
 import { clientsIn } from '#model/clients.ts';
 import type { NodeId } from '#model/protocol.ts';
-import type { Line, Reply, Scene } from '#model/story.ts';
+import type { Line, Reply, Scene } from '#model/story/story.ts';
 import type { ClientDurable } from '#protocols/shared/client/node/client.ts';
 import type { Reads, TransactionId } from '#protocols/shared/transactions/node/operations.ts';
 import { requestOf } from '#protocols/shared/transactions/node/placement.ts';

@@ -1,4 +1,4 @@
-import type { EndOfRun, Statement } from '#model/conclusion.ts';
+import type { EndOfRun, Statement } from '#model/story/conclusion.ts';
 import type { Language } from '#model/language.ts';
 import { commitConclusionStrings } from '#protocols/shared/transactions/strings/en-conclusion.ts';
 

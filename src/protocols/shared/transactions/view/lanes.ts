@@ -1,7 +1,7 @@
 /** What the charts of both commit protocols add when a run has several transactions: names, colours and lock waits. */
 import { withLabel } from '#base/prose.ts';
 import type { Language } from '#model/language.ts';
-import type { Lane, LanesPanel, Span } from '#model/panels.ts';
+import type { Lane, LanesPanel, Span } from '#model/panels/panels.ts';
 import type { Topics } from '#model/view.ts';
 import type { World } from '#model/world.ts';
 import { sharedStageStrings } from '#protocols/shared/kit/strings/stage.ts';

@@ -1,5 +1,5 @@
 /** Chooses the transactions that the stage, the chart and the conclusion show, for both commit protocols. */
-import type { Span } from '#model/panels.ts';
+import type { Span } from '#model/panels/panels.ts';
 import type { Millis } from '#model/protocol.ts';
 import type { Narrated, Topics } from '#model/view.ts';
 import type { NodeRecord, World } from '#model/world.ts';

@@ -1,6 +1,6 @@
 import { formatNumber } from '#base/english.ts';
 import type { measureStrings } from '#checks/measure/strings/strings.ts';
-import { BUCKET_MS, LOAD_LIMITS } from '#model/load.ts';
+import { BUCKET_MS, LOAD_LIMITS } from '#model/load/load.ts';
 import type { Millis } from '#model/protocol.ts';
 import { translate } from '#model/translation.ts';
 import { zh } from '#translations/zh-Hans/zh-text.ts';

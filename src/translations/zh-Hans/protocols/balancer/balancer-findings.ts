@@ -1,5 +1,5 @@
 import { formatNumber } from '#base/english.ts';
-import { LOAD_LIMITS } from '#model/load.ts';
+import { LOAD_LIMITS } from '#model/load/load.ts';
 import type { Millis } from '#model/protocol.ts';
 import type { SettingNames } from '#model/setting-names.ts';
 import { translate } from '#model/translation.ts';

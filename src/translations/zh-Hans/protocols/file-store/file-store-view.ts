@@ -1,5 +1,5 @@
 import { formatNumber } from '#base/english.ts';
-import type { ShownChunk } from '#model/chunks-panel.ts';
+import type { ShownChunk } from '#model/panels/chunks-panel.ts';
 import { translate } from '#model/translation.ts';
 import type { fileStoreViewStrings } from '#protocols/file-store/strings/view.ts';
 import { list, zh } from '#translations/zh-Hans/zh-text.ts';

@@ -1,4 +1,4 @@
-import type { Tally } from '#model/story.ts';
+import type { Tally } from '#model/story/story.ts';
 import { translate } from '#model/translation.ts';
 import type { Configuration } from '#protocols/raft/node/state.ts';
 import { isProvisional } from '#protocols/shared/client/node/machine.ts';

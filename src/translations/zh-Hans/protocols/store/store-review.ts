@@ -1,5 +1,5 @@
 import { exactDuration, formatNumber } from '#base/english.ts';
-import type { LatencyPart } from '#model/latency-parts.ts';
+import type { LatencyPart } from '#model/load/latency-parts.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
 import { translate } from '#model/translation.ts';
 import type { reviewStrings } from '#protocols/store/strings/review.ts';

@@ -9,7 +9,7 @@ import { changePlan } from '#app/tool-pages/load/playhead.ts';
 import { withDecimalPoint } from '#base/decimal-comma.ts';
 import { toHalfWidth } from '#base/half-width.ts';
 import { withRemark } from '#base/prose.ts';
-import type { LoadForm } from '#model/load-form.ts';
+import type { LoadForm } from '#model/load/load-form.ts';
 import { translateIfClear } from '#model/plan-words.ts';
 import { readPlanned } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';

@@ -5,7 +5,7 @@ import { appStrings } from '#app/strings/en.ts';
 import { changeSetup, loadPage, runTest } from '#app/tool-pages/load/load-store.ts';
 import { formValues, isCopy, isUnchangedExperiment, titleOf, type LoadTest } from '#app/tool-pages/load/load-test.ts';
 import { withoutFullStop } from '#base/prose.ts';
-import type { SettingGroup } from '#model/load-form.ts';
+import type { SettingGroup } from '#model/load/load-form.ts';
 import type { Plain, Setting } from '#model/protocol.ts';
 import { sentenceIn } from '#model/sentence.ts';
 import { runTitle } from '#ui/pages/load/results/Variants.tsx';

@@ -1,7 +1,7 @@
 /** The rows of the form, each with a label on the left and its control on the right. */
 import { useId, type ReactNode } from 'react';
 import { changeSetup } from '#app/tool-pages/load/load-store.ts';
-import type { SettingPresets } from '#model/load-form.ts';
+import type { SettingPresets } from '#model/load/load-form.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Plain, Setting } from '#model/protocol.ts';
 import { loadPageStrings } from '#ui/pages/load/strings/en.ts';

@@ -5,7 +5,7 @@ import { headlineOfReport } from '#app/narration/verdicts/load-headline.ts';
 import { loadPage } from '#app/tool-pages/load/load-store.ts';
 import { isRunning } from '#app/tool-pages/load/measurements.ts';
 import { warningsOf } from '#app/tool-pages/load/results.ts';
-import { BUCKET_MS } from '#model/load.ts';
+import { BUCKET_MS } from '#model/load/load.ts';
 import { settingTitles } from '#model/setting-titles.ts';
 import { NotModelled } from '#ui/pages/balancer-config/NotModelled.tsx';
 import { loadPageStrings } from '#ui/pages/load/strings/en.ts';

@@ -4,7 +4,7 @@ import { useStore } from 'zustand';
 import { measurements, measureOnly } from '#app/tool-pages/load/measurements.ts';
 import { curveOf } from '#app/tool-pages/load/results.ts';
 import { joinSentences } from '#base/prose.ts';
-import type { SweepPoint } from '#model/load.ts';
+import type { SweepPoint } from '#model/load/load.ts';
 import { loadPageStrings } from '#ui/pages/load/strings/en.ts';
 import { useShownRun } from '#ui/pages/load/use-shown-run.ts';
 import { Curve, type CurveSeries } from '#ui/shared/charts/Curve.tsx';

@@ -5,7 +5,7 @@ import { timeToOpen } from '#app/tool-pages/load/columns.ts';
 import { loadPage } from '#app/tool-pages/load/load-store.ts';
 import { measurements } from '#app/tool-pages/load/measurements.ts';
 import { playhead, shownTime, showTime } from '#app/tool-pages/load/playhead.ts';
-import { BUCKET_MS, CHECKPOINT_MS } from '#model/load.ts';
+import { BUCKET_MS, CHECKPOINT_MS } from '#model/load/load.ts';
 import type { Millis } from '#model/protocol.ts';
 import { loadPageStrings } from '#ui/pages/load/strings/en.ts';
 import { useShownRun } from '#ui/pages/load/use-shown-run.ts';

@@ -1,6 +1,6 @@
 /** The card with the responses by status, the balancer's retries, and what went wrong at each server. */
 import { describeTraffic } from '#app/tool-pages/load/results.ts';
-import type { Traffic } from '#model/traffic.ts';
+import type { Traffic } from '#model/load/traffic.ts';
 import { loadPageStrings } from '#ui/pages/load/strings/en.ts';
 import { useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import styles from './results.module.css';

@@ -22,7 +22,7 @@ import { measurements } from '#app/tool-pages/load/measurements.ts';
 import { wrongCountsOf } from '#app/tool-pages/load/results.ts';
 import { wrongAnswersBefore } from '#app/tool-pages/load/second-summary.ts';
 import { withLabel } from '#base/prose.ts';
-import { percentile } from '#model/histogram.ts';
+import { percentile } from '#model/load/histogram.ts';
 import type { Language } from '#model/language.ts';
 import { loadPageStrings } from '#ui/pages/load/strings/en.ts';
 import { useShownRun } from '#ui/pages/load/use-shown-run.ts';

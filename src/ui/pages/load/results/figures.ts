@@ -2,8 +2,8 @@
 import { sum } from 'd3';
 import { columnWidth, errorsIn } from '#app/tool-pages/load/columns.ts';
 import type { Measurement } from '#app/tool-pages/load/measurements.ts';
-import { mergeHistograms, summarise } from '#model/histogram.ts';
-import { BUCKET_MS, type LatencySummary } from '#model/load.ts';
+import { mergeHistograms, summarise } from '#model/load/histogram.ts';
+import { BUCKET_MS, type LatencySummary } from '#model/load/load.ts';
 import { columnsIn } from './time-charts.ts';
 
 export interface Figures {

@@ -2,7 +2,7 @@
 import { Menu } from '@base-ui/react/menu';
 import { useRef } from 'react';
 import { playhead, showTime, type Playhead } from '#app/tool-pages/load/playhead.ts';
-import type { LiveAction, PictureNode } from '#model/live-picture.ts';
+import type { LiveAction, PictureNode } from '#model/load/live-picture.ts';
 import type { Millis } from '#model/protocol.ts';
 import { storePageStrings } from '#ui/pages/store/strings/en.ts';
 import type { Place } from '#ui/run/stage/geometry/lane.ts';

@@ -1,6 +1,6 @@
 /** The run screen's drawing of the system, with a button over each node that opens its menu. */
 import { useRef } from 'react';
-import type { LiveAction, SystemPicture } from '#model/live-picture.ts';
+import type { LiveAction, SystemPicture } from '#model/load/live-picture.ts';
 import type { Millis } from '#model/protocol.ts';
 import { SMALL_TYPE } from '#ui/run/stage/geometry/layout.ts';
 import { IslandMark } from '#ui/run/stage/ground/Tears.tsx';

@@ -1,5 +1,5 @@
 import { formatNumber, groupedQuantity } from '#base/english.ts';
-import type { ChecklistKind } from '#model/design-review.ts';
+import type { ChecklistKind } from '#model/load/design-review.ts';
 import { defineStrings } from '#model/language.ts';
 
 const en = {

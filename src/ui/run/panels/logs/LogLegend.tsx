@@ -1,6 +1,6 @@
 /** The legends of the log grid: a short one, and the full one with the plugin's description of each mark. */
 import { useState } from 'react';
-import type { LogRow } from '#model/panels.ts';
+import type { LogRow } from '#model/panels/panels.ts';
 import type { LegendEntry } from '#model/view.ts';
 import { FateSample, type Fates } from '#ui/run/panels/kinds/parts/fates.tsx';
 import { GlossaryText } from '#ui/shared/glossary/GlossaryText.tsx';

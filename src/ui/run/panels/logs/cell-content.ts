@@ -2,7 +2,7 @@
 import { valueInPageNotation } from '#app/plugins/page-notation.ts';
 import { groupBy } from '#base/maps.ts';
 import { joinPhrases, withLabel } from '#base/prose.ts';
-import type { LogCell } from '#model/panels.ts';
+import type { LogCell } from '#model/panels/panels.ts';
 import { isWithin, type IndexRange } from './columns.ts';
 import { pileOf, type Pile } from './folds.ts';
 import { labelPile, labelSnapshot, type Fits, type LogStrings } from './labels.ts';

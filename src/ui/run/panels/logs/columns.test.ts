@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { LogRow } from '#model/panels.ts';
+import type { LogRow } from '#model/panels/panels.ts';
 import {
   cellAt,
   cellWidth,

@@ -1,6 +1,6 @@
 /** The widths and positions of the log grid's columns. */
 import { displayWidth } from '#base/display-width.ts';
-import type { LogCell, LogRow } from '#model/panels.ts';
+import type { LogCell, LogRow } from '#model/panels/panels.ts';
 
 interface Columns {
   /** Entries up to this index are in every row's snapshot and are drawn as one box. It is 0 if there is no such box. */

@@ -2,7 +2,7 @@
  * Divides logs that do not fit into columns. A fold is a column of several indices, such as "3–12", and a pile is one
  * server's entries in it.
  */
-import type { LogCell } from '#model/panels.ts';
+import type { LogCell } from '#model/panels/panels.ts';
 import { columnsOf, endOf, isWithin, type IndexRange } from './columns.ts';
 import { isConflict, type MarkedEntry, type MarkedRow } from './marked-rows.ts';
 

@@ -1,6 +1,6 @@
 /** The newest entries of all logs as plain rows, for worksheets. */
 import type { ProtocolStrings } from '#model/protocol-strings.ts';
-import type { LogCell, LogPanel, Panel } from '#model/panels.ts';
+import type { LogCell, LogPanel, Panel } from '#model/panels/panels.ts';
 import { cellAt, columnsOf } from './columns.ts';
 
 export interface LogEntry extends Pick<LogCell, 'epoch' | 'label'> {

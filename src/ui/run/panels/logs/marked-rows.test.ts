@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { LogCell, LogRow } from '#model/panels.ts';
+import type { LogCell, LogRow } from '#model/panels/panels.ts';
 import { panelsOf } from '#app/plugins/plugin-view.ts';
 import raft from '#protocols/raft/index.ts';
 import { playedBranch } from '#testing/played-branch.ts';

@@ -1,7 +1,7 @@
 /** Marks the entries of the logs with their fates, and with what the current round added, committed or removed. */
 import { fateOf, type CellFate } from '#app/play/ask/fate.ts';
 import type { Inquiry } from '#app/play/ask/inquiry.ts';
-import type { LogCell, LogRow } from '#model/panels.ts';
+import type { LogCell, LogRow } from '#model/panels/panels.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { cellAt, isFinal, isNewlyFinal } from './columns.ts';
 

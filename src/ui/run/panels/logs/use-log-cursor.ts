@@ -3,7 +3,7 @@
  * survives when folds open, close or move.
  */
 import { useLayoutEffect, useRef, useState, type KeyboardEvent, type RefObject, type SyntheticEvent } from 'react';
-import type { LogRow } from '#model/panels.ts';
+import type { LogRow } from '#model/panels/panels.ts';
 import { reachedByPointer } from '#ui/shared/keyboard/reached.ts';
 import { countCovered, placeOf } from './columns.ts';
 import { afterKey, type Cursor } from './use-grid-cursor.ts';

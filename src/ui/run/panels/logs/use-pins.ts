@@ -2,7 +2,7 @@
 import { useMemo } from 'react';
 import { useStore } from 'zustand';
 import { whyOf } from '#app/play/stepping/why-state.ts';
-import type { LogPanel } from '#model/panels.ts';
+import type { LogPanel } from '#model/panels/panels.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { askingOf } from '#ui/run/asking.ts';
 import { useLab } from '#ui/shared/use-lab.ts';

@@ -2,7 +2,7 @@
 import type { Lab } from '#app/lab.ts';
 import type { Change } from '#app/play/compare/change-run.ts';
 import { controllerOf } from '#app/play/stepping/controller.ts';
-import type { Action } from '#model/guide.ts';
+import type { Action } from '#model/story/guide.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { withPreset } from '#model/presets.ts';
 import type { Plain, RuleId, Setting } from '#model/protocol.ts';

@@ -4,7 +4,7 @@ import { create } from 'zustand';
 import { isBuiltIn } from '#app/plugins/notation.ts';
 import { viewOf } from '#app/plugins/plugin-view.ts';
 import { FIXED_LANGUAGE } from '#model/language.ts';
-import type { Panel } from '#model/panels.ts';
+import type { Panel } from '#model/panels/panels.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { valueInPageNotation } from '#app/plugins/page-notation.ts';
 import { useNow } from '#ui/run/now.ts';

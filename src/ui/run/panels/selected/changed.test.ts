@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Field } from '#model/panels.ts';
+import type { Field } from '#model/panels/panels.ts';
 import { markChanges } from './changed.ts';
 
 const field = (name: string, value: string, on: Field['on'] = 'memory'): Field => ({ name, value, on });

@@ -1,5 +1,5 @@
 /** Finds the fields of a node that changed since the previous event, and their previous values. */
-import type { Field } from '#model/panels.ts';
+import type { Field } from '#model/panels/panels.ts';
 import type { NodeId } from '#model/protocol.ts';
 import type { View } from '#model/view.ts';
 import type { World } from '#model/world.ts';

@@ -7,7 +7,7 @@ import { useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { countWhile } from '#base/binary-search.ts';
 import { displayWidth } from '#base/display-width.ts';
 import { joinPhrases } from '#base/prose.ts';
-import type { Tone } from '#model/panels.ts';
+import type { Tone } from '#model/panels/panels.ts';
 import { GlossaryLabel } from '#ui/shared/glossary/GlossaryLabel.tsx';
 import { extendTracks, tracksOf } from '#app/play/tracks/tracks.ts';
 import { sampleColour, useEpochs } from '#ui/run/sample-colour.ts';

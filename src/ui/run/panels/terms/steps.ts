@@ -1,6 +1,6 @@
 /** Terms over time as step lines: each node's segments of equal term and role, with gaps where it was down. */
 import type { Millis, NodeId } from '#model/protocol.ts';
-import type { Tone } from '#model/panels.ts';
+import type { Tone } from '#model/panels/panels.ts';
 import type { Lane } from '#app/play/tracks/tracks.ts';
 
 export interface EpochSpan {

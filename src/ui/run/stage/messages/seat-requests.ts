@@ -1,7 +1,7 @@
 /** Which messages belong to the round on screen, and the order in which messages get their labels. */
 import { actorsIn, beatsIn } from '#app/play/stepping/round-at.ts';
 import { textWidth } from '#base/text-width.ts';
-import type { Round } from '#model/story.ts';
+import type { Round } from '#model/story/story.ts';
 import type { Now } from '#ui/run/now.ts';
 import type { Layout } from '#ui/run/stage/geometry/layout.ts';
 import { distance } from '#ui/run/stage/geometry/route.ts';

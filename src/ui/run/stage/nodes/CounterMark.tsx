@@ -1,7 +1,7 @@
 /** A counter has a pip per voter and a bar at the quorum. A joint configuration has two such rows. */
 import { joinClauses, withLabel } from '#base/prose.ts';
 import type { Counter } from '#model/stage-view.ts';
-import type { Tally } from '#model/story.ts';
+import type { Tally } from '#model/story/story.ts';
 import { distance, rightOf, shifted } from '#ui/run/stage/geometry/route.ts';
 import { along } from '#ui/run/stage/geometry/lane.ts';
 import type { StageStrings } from '#ui/run/stage/strings/en.ts';

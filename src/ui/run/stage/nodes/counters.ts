@@ -4,7 +4,7 @@ import type { Box, Point, Size } from '#base/geometry.ts';
 import { displayWidth } from '#base/display-width.ts';
 import type { Counter, StageView } from '#model/stage-view.ts';
 import type { NodeId } from '#model/protocol.ts';
-import type { Round, Tally } from '#model/story.ts';
+import type { Round, Tally } from '#model/story/story.ts';
 import type { Now } from '#ui/run/now.ts';
 import { boxAt, crosses, isFree } from '#ui/run/stage/geometry/free-space.ts';
 import { border, type Place } from '#ui/run/stage/geometry/lane.ts';

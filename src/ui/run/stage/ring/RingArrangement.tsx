@@ -1,7 +1,7 @@
 /** The arrangement of servers that have tokens on a hash ring. */
 import { useMemo, type ComponentType } from 'react';
-import type { RingPanel } from '#model/panels.ts';
-import type { ServerRing } from '#model/server-ring.ts';
+import type { RingPanel } from '#model/panels/panels.ts';
+import type { ServerRing } from '#model/panels/server-ring.ts';
 import { useNow } from '#ui/run/now.ts';
 import { ringStrings } from '#ui/run/panels/kinds/ring/strings/en.ts';
 import { usePanels } from '#ui/run/panels/use-panels.ts';

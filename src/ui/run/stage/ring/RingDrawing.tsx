@@ -1,6 +1,6 @@
 /** A hash ring without its servers: the arcs in their owners' colours, the keys, and the walk of a read or write. */
 import type { CSSProperties } from 'react';
-import type { RingArc } from '#model/panels.ts';
+import type { RingArc } from '#model/panels/panels.ts';
 import { isOn, spanOf } from '#ui/run/panels/kinds/ring/geometry.ts';
 import { ownerStyle } from '#ui/run/panels/kinds/ring/owner-style.ts';
 import { pointingAt, usePointedKey } from '#ui/run/panels/kinds/ring/pointed-key.ts';

@@ -1,7 +1,7 @@
 /** The circle of a hash ring and the seats of its servers. Positions on it are fractions of a turn from the top. */
 import type { Box, Point, Size } from '#base/geometry.ts';
 import type { NodeId } from '#model/protocol.ts';
-import type { RingSeat } from '#model/server-ring.ts';
+import type { RingSeat } from '#model/panels/server-ring.ts';
 
 export interface Seat extends Point {
   readonly node: NodeId;

@@ -1,7 +1,7 @@
 /** The stage of a hash ring: the members sit on the ring, and the clients and spare servers in the corners. */
 import type { Box, Point, Size } from '#base/geometry.ts';
 import type { NodeId } from '#model/protocol.ts';
-import type { RingSeat } from '#model/server-ring.ts';
+import type { RingSeat } from '#model/panels/server-ring.ts';
 import { boxAt, isFree } from '#ui/run/stage/geometry/free-space.ts';
 import type { Place } from '#ui/run/stage/geometry/lane.ts';
 import { placementOf, type Layout, type Room } from '#ui/run/stage/geometry/layout.ts';

@@ -1,8 +1,8 @@
 /** Places what is drawn on a ring besides its servers: tokens, keys with their labels, and the walk to the replicas. */
 import { boxAround, overlap, type Box, type Line, type Point } from '#base/geometry.ts';
-import type { RingKey, RingPanel } from '#model/panels.ts';
+import type { RingKey, RingPanel } from '#model/panels/panels.ts';
 import type { NodeId } from '#model/protocol.ts';
-import type { RingChange, ServerRing } from '#model/server-ring.ts';
+import type { RingChange, ServerRing } from '#model/panels/server-ring.ts';
 import { boxAt, tagReachOf } from '#ui/run/stage/geometry/free-space.ts';
 import { distance } from '#ui/run/stage/geometry/route.ts';
 import { shoreOf } from '#ui/run/stage/ground/islands.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { overlap } from '#base/geometry.ts';
-import type { RingKey } from '#model/panels.ts';
+import type { RingKey } from '#model/panels/panels.ts';
 import { linkId, type World } from '#model/world.ts';
 import { murmur3x32 } from '#placement/hashes/murmur3.ts';
 import { ringStrings } from '#ui/run/panels/kinds/ring/strings/en.ts';

@@ -7,7 +7,7 @@ import { replayToBranch } from '#app/narration/rounds/tell-run.ts';
 import { boxAround, overlap } from '#base/geometry.ts';
 import { play } from '#kernel/replay.ts';
 import { clockSchedulerUntil } from '#kernel/schedule.ts';
-import type { RingPanel } from '#model/panels.ts';
+import type { RingPanel } from '#model/panels/panels.ts';
 import { parsePlan } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';
 import { plugins } from '#protocols/index.ts';

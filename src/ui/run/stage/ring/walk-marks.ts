@@ -1,7 +1,7 @@
 /** Places the walk from a key to its replicas, which runs around the outside of the ring. */
 import { boxAround, overlap, series, type Box, type Point } from '#base/geometry.ts';
 import { cutToWidth, textWidth } from '#base/text-width.ts';
-import type { RingWalk, WalkStop } from '#model/server-ring.ts';
+import type { RingWalk, WalkStop } from '#model/panels/server-ring.ts';
 import { boxAt } from '#ui/run/stage/geometry/free-space.ts';
 import { distance } from '#ui/run/stage/geometry/route.ts';
 import { apart, clockwise, pointAt, type Dial, type Seat } from './dial.ts';

@@ -1,5 +1,5 @@
 /** Paints the rounds as a row of bars. Each reaches from the time of its round to that of the next. */
-import type { Round } from '#model/story.ts';
+import type { Round } from '#model/story/story.ts';
 import { alongOf, widthOf, write } from '#ui/shared/drawing/sheet.ts';
 import type { Scene } from './scene.ts';
 

@@ -1,5 +1,5 @@
 import { formatNumber } from '#base/english.ts';
-import { MOST_OUTAGES, type OutageCause } from '#model/outage.ts';
+import { MOST_OUTAGES, type OutageCause } from '#model/load/outage.ts';
 import type { Millis } from '#model/protocol.ts';
 import { translate } from '#model/translation.ts';
 import type { headlineStrings } from '#protocols/shared/load/strings/en-headline.ts';

@@ -1,6 +1,6 @@
 /** Phrases about requests and load that the notes and several stories share. */
 import { formatNumber } from '#base/english.ts';
-import type { RequestOutcome } from '#model/load.ts';
+import type { RequestOutcome } from '#model/load/load.ts';
 import type { Millis } from '#model/protocol.ts';
 import type { GeneratorNoteParams } from '#protocols/shared/load/node/generator-state.ts';
 import type { NamedRequest } from '#protocols/shared/load/strings/en-story.ts';

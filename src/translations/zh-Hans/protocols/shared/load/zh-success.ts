@@ -1,5 +1,5 @@
 /** The property that every request succeeds. */
-import type { RequestOutcome } from '#model/load.ts';
+import type { RequestOutcome } from '#model/load/load.ts';
 import type { Translated } from '#model/translation.ts';
 import type { successEnglish } from '#protocols/shared/load/strings/en-success.ts';
 import type { FailedRequest } from '#protocols/shared/load/verify/properties.ts';

@@ -1,6 +1,6 @@
 /** Time series and heat maps of the run on screen. A click on a chart moves the run back to that time. */
 import { latestAt } from '#app/run/branch.ts';
-import type { TimeCharts as Data } from '#model/charts.ts';
+import type { TimeCharts as Data } from '#model/panels/charts.ts';
 import { chartStrings } from '#ui/shared/charts/strings/en.ts';
 import { TimeCharts } from '#ui/shared/charts/TimeCharts.tsx';
 import { useLab, useStrings } from '#ui/shared/use-lab.ts';

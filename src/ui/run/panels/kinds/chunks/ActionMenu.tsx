@@ -3,7 +3,7 @@ import type { ReactNode } from 'react';
 import type { Lab } from '#app/lab.ts';
 import { controllerOf } from '#app/play/stepping/controller.ts';
 import { refusalOf } from '#app/state.ts';
-import type { PanelAction } from '#model/chunks-panel.ts';
+import type { PanelAction } from '#model/panels/chunks-panel.ts';
 import { explainRefusal } from '#model/strings/strings.ts';
 import { FaultDropdown } from '#ui/run/faults/FaultDropdown.tsx';
 import styles from '#ui/run/faults/faults.module.css';

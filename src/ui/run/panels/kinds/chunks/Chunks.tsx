@@ -1,7 +1,7 @@
 /** Draws the files of a store as rows of chunks, and below them the racks with each server's copies. */
 import { Upload } from 'lucide-react';
 import type { CSSProperties } from 'react';
-import type { ChunksPanel, FileRow, Rack, RackServer, ShownChunk } from '#model/chunks-panel.ts';
+import type { ChunksPanel, FileRow, Rack, RackServer, ShownChunk } from '#model/panels/chunks-panel.ts';
 import { SeverityIcon, Summary } from '#ui/run/panels/kinds/parts/Lines.tsx';
 import { NodeName } from '#ui/run/panels/kinds/parts/NodeName.tsx';
 import parts from '#ui/run/panels/kinds/parts/parts.module.css';

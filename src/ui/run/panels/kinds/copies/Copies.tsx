@@ -1,5 +1,5 @@
 /** A table with one row per key and one column per server, followed by the updates that were lost. */
-import type { CopiesHeading, CopiesPanel, Losses, ShownCopy } from '#model/copies-panel.ts';
+import type { CopiesHeading, CopiesPanel, Losses, ShownCopy } from '#model/panels/copies-panel.ts';
 import { Empty, Lines } from '#ui/run/panels/kinds/parts/Lines.tsx';
 import { NodeName } from '#ui/run/panels/kinds/parts/NodeName.tsx';
 import { useRowWeights, type RowContent } from '#ui/run/panels/kinds/parts/row-weights.ts';

@@ -3,7 +3,7 @@
  * phases.
  */
 import { violatedAt } from '#app/run/branch.ts';
-import type { GridCell, GridPanel } from '#model/panels.ts';
+import type { GridCell, GridPanel } from '#model/panels/panels.ts';
 import { useNow } from '#ui/run/now.ts';
 import { AnswerGlyph, ANSWERS } from '#ui/run/panels/kinds/parts/AnswerGlyph.tsx';
 import { Lines } from '#ui/run/panels/kinds/parts/Lines.tsx';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { GridCell } from '#model/panels.ts';
+import type { GridCell } from '#model/panels/panels.ts';
 import { HEIGHT, outlinesOf, WIDTH } from './outlines.ts';
 
 /** A grid with n1, n2 and n3 above n4, n5 and n6. */

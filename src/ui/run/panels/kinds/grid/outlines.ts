@@ -1,5 +1,5 @@
 /** Computes the outlines of quorums: one around a rectangular block of acceptors, and otherwise one per acceptor. */
-import type { GridPanel } from '#model/panels.ts';
+import type { GridPanel } from '#model/panels/panels.ts';
 
 /** The size of a cell in px. The style sheet uses the same values. */
 export const WIDTH = 104;

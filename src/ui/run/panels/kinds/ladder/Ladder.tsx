@@ -1,6 +1,6 @@
 /** Draws ballots as the rungs of a ladder, highest first, each with its proposer, value, responses and safe values. */
 import { Check, CircleDashed, CircleSlash, Vote } from 'lucide-react';
-import type { LadderPanel, Rung } from '#model/panels.ts';
+import type { LadderPanel, Rung } from '#model/panels/panels.ts';
 import { AnswerGlyph, ANSWERS } from '#ui/run/panels/kinds/parts/AnswerGlyph.tsx';
 import { PanelLegend } from '#ui/run/panels/kinds/parts/PanelLegend.tsx';
 import { Empty, Lines } from '#ui/run/panels/kinds/parts/Lines.tsx';

@@ -1,5 +1,5 @@
 /** The glyphs for single events on a lane and for the decision. */
-import type { LaneMark } from '#model/panels.ts';
+import type { LaneMark } from '#model/panels/panels.ts';
 
 /** The glyph is centred on the origin and about 12 px wide. */
 export function LaneGlyph({ kind }: { readonly kind: LaneMark['kind'] }) {

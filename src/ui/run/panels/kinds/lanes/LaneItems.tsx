@@ -4,8 +4,8 @@
  */
 import { Lock as Padlock } from 'lucide-react';
 import type { Millis } from '#model/protocol.ts';
-import type { Lane, LaneMark, Span } from '#model/panels.ts';
-import { spanColumn } from '#model/story.ts';
+import type { Lane, LaneMark, Span } from '#model/panels/panels.ts';
+import { spanColumn } from '#model/story/story.ts';
 import { measureStrings } from '#ui/shared/format/strings/en.ts';
 import { kindStrings } from '#ui/run/panels/kinds/strings/en.ts';
 import { useExplained } from '#ui/run/use-explained.ts';

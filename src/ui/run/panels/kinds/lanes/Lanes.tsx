@@ -6,7 +6,7 @@ import { scaleLinear, type ScaleLinear } from 'd3';
 import { Fragment, useRef, useState } from 'react';
 import { epochColour } from '#app/plugins/epoch-colours.ts';
 import type { Millis } from '#model/protocol.ts';
-import type { LaneMark, LanesPanel } from '#model/panels.ts';
+import type { LaneMark, LanesPanel } from '#model/panels/panels.ts';
 import { LOSS_WEIGHT } from '#ui/run/panels/reveal.ts';
 import { measureStrings } from '#ui/shared/format/strings/en.ts';
 import { useOtherPanel } from '#ui/run/panels/use-other-panel.ts';

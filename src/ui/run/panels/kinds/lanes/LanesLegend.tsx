@@ -1,4 +1,4 @@
-import type { LaneMark, Span } from '#model/panels.ts';
+import type { LaneMark, Span } from '#model/panels/panels.ts';
 import { PanelLegend, Sample } from '#ui/run/panels/kinds/parts/PanelLegend.tsx';
 import { DecisionGlyph, LaneGlyph } from './LaneGlyph.tsx';
 import styles from './Lanes.module.css';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Lane, Span } from '#model/panels.ts';
+import type { Lane, Span } from '#model/panels/panels.ts';
 import { conclusionOf } from './conclusion.ts';
 
 const HEADLINES = { split: 'split', blocked: 'blocked', open: 'open', commit: 'commit', abort: 'abort' };

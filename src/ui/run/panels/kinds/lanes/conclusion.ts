@@ -1,6 +1,6 @@
 /** The headline and the sentences below the lanes of a transaction. */
 import { withLabel } from '#base/prose.ts';
-import type { Conclusion, LanesPanel, Span } from '#model/panels.ts';
+import type { Conclusion, LanesPanel, Span } from '#model/panels/panels.ts';
 
 type Standing = 'split' | 'blocked' | 'open' | 'commit' | 'abort';
 

@@ -2,7 +2,7 @@ import { panelsOf } from '#app/plugins/plugin-view.ts';
 import twoPhase from '#protocols/two-phase/index.ts';
 import { playedBranch } from '#testing/played-branch.ts';
 import { expect, test } from 'vitest';
-import type { Lane, LaneMark } from '#model/panels.ts';
+import type { Lane, LaneMark } from '#model/panels/panels.ts';
 import {
   MIN_DISTANCE,
   clearOf,

@@ -1,7 +1,7 @@
 /** The layout of lanes: rows for overlapping items, space for labels, and positions that keep marks apart. */
 import { cutToColumns, displayWidth } from '#base/display-width.ts';
 import type { Millis } from '#model/protocol.ts';
-import type { Lane, LaneMark, LanesPanel } from '#model/panels.ts';
+import type { Lane, LaneMark, LanesPanel } from '#model/panels/panels.ts';
 
 /** Sizes in px. */
 export const MARKS = 17;

@@ -2,8 +2,8 @@
 import { ticks } from 'd3';
 import { useRef, type CSSProperties } from 'react';
 import { displayWidth } from '#base/display-width.ts';
-import type { LockBar, LockLane, LockMark } from '#model/lock-chart.ts';
-import type { LockPanel } from '#model/panels.ts';
+import type { LockBar, LockLane, LockMark } from '#model/panels/lock-chart.ts';
+import type { LockPanel } from '#model/panels/panels.ts';
 import { Key } from '#ui/run/panels/kinds/parts/Key.tsx';
 import { useRowWeights, type RowContent } from '#ui/run/panels/kinds/parts/row-weights.ts';
 import { kindStrings } from '#ui/run/panels/kinds/strings/en.ts';

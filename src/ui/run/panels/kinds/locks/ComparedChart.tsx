@@ -1,8 +1,8 @@
 /** The lock chart of one of two runs. Both have the same time axis, omit empty lanes and say how long each wait took. */
 import { panelsOf } from '#app/plugins/plugin-view.ts';
 import { roughDuration } from '#base/english.ts';
-import type { LockBar, LockLane } from '#model/lock-chart.ts';
-import type { LockPanel } from '#model/panels.ts';
+import type { LockBar, LockLane } from '#model/panels/lock-chart.ts';
+import type { LockPanel } from '#model/panels/panels.ts';
 import { useNow } from '#ui/run/now.ts';
 import { kindStrings } from '#ui/run/panels/kinds/strings/en.ts';
 import { useLabState, useStrings } from '#ui/shared/use-lab.ts';

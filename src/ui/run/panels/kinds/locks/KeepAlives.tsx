@@ -1,5 +1,5 @@
 /** KeepAlives and their replies, as lines between the master's bar above and the client's below. */
-import type { LockLine } from '#model/lock-chart.ts';
+import type { LockLine } from '#model/panels/lock-chart.ts';
 import styles from './Chart.module.css';
 import { placeOf, type Shown } from './window.ts';
 

@@ -1,7 +1,7 @@
 /** The lock panel: a summary sentence and the chart, followed by holders, queues, protected lists and counters. */
 import { ChevronRight, Lock } from 'lucide-react';
 import type { CSSProperties } from 'react';
-import type { LockPanel } from '#model/panels.ts';
+import type { LockPanel } from '#model/panels/panels.ts';
 import { useOtherPanel } from '#ui/run/panels/use-other-panel.ts';
 import { Lines, SeverityIcon, Summary } from '#ui/run/panels/kinds/parts/Lines.tsx';
 import { TableView } from '#ui/run/panels/kinds/table/TableView.tsx';

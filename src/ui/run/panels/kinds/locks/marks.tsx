@@ -1,7 +1,7 @@
 /** The client colours and the read and write symbols, shared by the lock chart, its legend and its details. */
 import { Check, X, Zap } from 'lucide-react';
 import type { CSSProperties } from 'react';
-import { clientColour, type LockMark } from '#model/lock-chart.ts';
+import { clientColour, type LockMark } from '#model/panels/lock-chart.ts';
 import styles from './Chart.module.css';
 
 export function colourOf(client: number | null): CSSProperties {

@@ -1,4 +1,4 @@
-import type { LockBar } from '#model/lock-chart.ts';
+import type { LockBar } from '#model/panels/lock-chart.ts';
 import { expect, test } from 'vitest';
 import { extentsOf, sharedWindow, shownAt } from './window.ts';
 

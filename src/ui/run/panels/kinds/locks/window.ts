@@ -1,6 +1,6 @@
 /** Computes the time window of the lock chart and the position of a bar in it. Both change continuously with time. */
-import type { LockBar } from '#model/lock-chart.ts';
-import type { LockPanel } from '#model/panels.ts';
+import type { LockBar } from '#model/panels/lock-chart.ts';
+import type { LockPanel } from '#model/panels/panels.ts';
 import type { Millis } from '#model/protocol.ts';
 
 export interface Shown {

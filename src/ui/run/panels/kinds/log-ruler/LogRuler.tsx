@@ -2,8 +2,8 @@
 import { ArrowDownToLine, Check, HardDrive, Play, X } from 'lucide-react';
 import { useRef, type CSSProperties } from 'react';
 import { displayWidth } from '#base/display-width.ts';
-import { LOG_STAGES, type LogRulerEntry, type LogStage } from '#model/log-ruler.ts';
-import type { LogRulerPanel } from '#model/panels.ts';
+import { LOG_STAGES, type LogRulerEntry, type LogStage } from '#model/panels/log-ruler.ts';
+import type { LogRulerPanel } from '#model/panels/panels.ts';
 import { valueInPageNotation } from '#app/plugins/page-notation.ts';
 import { Key } from '#ui/run/panels/kinds/parts/Key.tsx';
 import { Lines, Summary } from '#ui/run/panels/kinds/parts/Lines.tsx';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { LogRulerEntry, LogRulerRow } from '#model/log-ruler.ts';
+import type { LogRulerEntry, LogRulerRow } from '#model/panels/log-ruler.ts';
 import { cellsOf, columnsOf } from './columns.ts';
 
 function row(length: number, change: (index: number) => Partial<LogRulerEntry> = () => ({})): LogRulerRow {

@@ -2,7 +2,7 @@
  * Fits logs of any length into a fixed number of columns. Positions at which no row changes are folded into one column, so
  * the places where the logs differ stay visible.
  */
-import { LOG_STAGES, type LogRulerEntry, type LogRulerRow } from '#model/log-ruler.ts';
+import { LOG_STAGES, type LogRulerEntry, type LogRulerRow } from '#model/panels/log-ruler.ts';
 
 /** The positions in a column, inclusive. */
 export interface Column {

@@ -1,6 +1,6 @@
 /** Draws an arrow from each reported vote to the proposal whose value it forces. Each arrow has a description. */
 import { useId } from 'react';
-import type { MatrixPanel } from '#model/panels.ts';
+import type { MatrixPanel } from '#model/panels/panels.ts';
 import { kindStrings } from '#ui/run/panels/kinds/strings/en.ts';
 import { useStrings } from '#ui/shared/use-lab.ts';
 import styles from './Matrix.module.css';

@@ -4,7 +4,7 @@
  * within it.
  */
 import { useRef, useState } from 'react';
-import type { MatrixCell, MatrixPanel } from '#model/panels.ts';
+import type { MatrixCell, MatrixPanel } from '#model/panels/panels.ts';
 import { Key } from '#ui/run/panels/kinds/parts/Key.tsx';
 import { PanelLegend, Sample } from '#ui/run/panels/kinds/parts/PanelLegend.tsx';
 import { ToNewest } from '#ui/run/panels/logs/ToNewest.tsx';

@@ -1,6 +1,6 @@
 /** The matrix header, which shows the chosen values, and the rows, which show a promise, a snapshot and votes. */
 import { memo } from 'react';
-import type { MatrixCell, MatrixColumn, MatrixRow } from '#model/panels.ts';
+import type { MatrixCell, MatrixColumn, MatrixRow } from '#model/panels/panels.ts';
 import { valueInPageNotation } from '#app/plugins/page-notation.ts';
 import { NodeName } from '#ui/run/panels/kinds/parts/NodeName.tsx';
 import { kindStrings } from '#ui/run/panels/kinds/strings/en.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { MatrixColumn, MatrixRow } from '#model/panels.ts';
+import type { MatrixColumn, MatrixRow } from '#model/panels/panels.ts';
 import { curvedPath, CELL, coveredBy, HEAD, HEADER, visibleColumns, placesOf, pointOf, ROW } from './places.ts';
 
 const columns = (...keys: number[]): MatrixColumn[] => keys.map((key) => ({ key, label: String(key), chosen: null }));

@@ -3,7 +3,7 @@
  * number.
  */
 import type { Point } from '#base/geometry.ts';
-import type { MatrixColumn, MatrixPlace, MatrixRow } from '#model/panels.ts';
+import type { MatrixColumn, MatrixPlace, MatrixRow } from '#model/panels/panels.ts';
 
 /** Sizes in px. The style sheet uses the same values. */
 export const CELL = 56;

@@ -1,6 +1,6 @@
 /** A panel with the latest output lines of each node. Each line links to its event. */
 import { memo } from 'react';
-import type { OutputLine, OutputPanel } from '#model/output-panel.ts';
+import type { OutputLine, OutputPanel } from '#model/panels/output-panel.ts';
 import { Empty } from '#ui/run/panels/kinds/parts/Lines.tsx';
 import { panelStrings } from '#ui/run/panels/strings/en.ts';
 import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';

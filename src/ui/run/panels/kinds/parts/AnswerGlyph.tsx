@@ -1,5 +1,5 @@
 /** The glyphs for acceptors' responses to a ballot, used by the ladder and the grid. */
-import type { GridCell } from '#model/panels.ts';
+import type { GridCell } from '#model/panels/panels.ts';
 import { Sample } from './PanelLegend.tsx';
 
 /**

@@ -1,6 +1,6 @@
 /** The statements of a panel, each with its severity, its node and its source. */
 import { Check, CircleSmall, CircleX, Info, TriangleAlert } from 'lucide-react';
-import type { Conclusion, Severity, Statement } from '#model/panels.ts';
+import type { Conclusion, Severity, Statement } from '#model/panels/panels.ts';
 import { GlossaryText } from '#ui/shared/glossary/GlossaryText.tsx';
 import { Citation } from '#ui/shared/references/Citation.tsx';
 import controls from '#ui/shared/theme/controls.module.css';

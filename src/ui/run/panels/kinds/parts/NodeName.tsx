@@ -1,5 +1,5 @@
 /** A button with a node's name and role glyph. Pressing it selects the node. */
-import type { Tone } from '#model/panels.ts';
+import type { Tone } from '#model/panels/panels.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { useProtocolStrings, useLab, useStrings } from '#ui/shared/use-lab.ts';
 import { epochInk } from '#app/plugins/epoch-colours.ts';

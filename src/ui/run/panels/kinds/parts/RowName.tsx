@@ -2,7 +2,7 @@
 import { Crown, Zap } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { joinClauses } from '#base/prose.ts';
-import type { Tone } from '#model/panels.ts';
+import type { Tone } from '#model/panels/panels.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { useArgued } from '#ui/run/asking.ts';
 import { panelStrings } from '#ui/run/panels/strings/en.ts';

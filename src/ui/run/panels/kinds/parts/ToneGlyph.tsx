@@ -1,5 +1,5 @@
 /** The glyph for a node's role, matching the stage: a crown, ring, dashes, dots, hatching or a cross. */
-import type { Tone } from '#model/panels.ts';
+import type { Tone } from '#model/panels/panels.ts';
 import { epochColour } from '#app/plugins/epoch-colours.ts';
 import styles from './parts.module.css';
 

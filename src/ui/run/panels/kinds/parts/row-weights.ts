@@ -1,6 +1,6 @@
 /** How much each row of a picture matters in the round on screen. A low frame scrolls to the heaviest rows. */
 import { SMALL_WINDOW } from '#app/screen/drawers.ts';
-import type { Panel } from '#model/panels.ts';
+import type { Panel } from '#model/panels/panels.ts';
 import { LOSS_WEIGHT } from '#ui/run/panels/reveal.ts';
 import { usePanelBeforeRound } from '#ui/run/panels/use-panels.ts';
 import { useMedia } from '#ui/shared/hooks/use-media.ts';

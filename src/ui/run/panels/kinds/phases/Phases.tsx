@@ -2,7 +2,7 @@
 import { HardDrive, MemoryStick } from 'lucide-react';
 import { useLayoutEffect, useRef, useState } from 'react';
 import { withLabel } from '#base/prose.ts';
-import type { PhasePanel, PhaseRow } from '#model/panels.ts';
+import type { PhasePanel, PhaseRow } from '#model/panels/panels.ts';
 import { Lines } from '#ui/run/panels/kinds/parts/Lines.tsx';
 import { NodeName } from '#ui/run/panels/kinds/parts/NodeName.tsx';
 import { ToneGlyph } from '#ui/run/panels/kinds/parts/ToneGlyph.tsx';

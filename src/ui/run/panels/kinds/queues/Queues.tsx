@@ -1,6 +1,6 @@
 /** Draws each server's requests as blocks, and the balancer's latest picks as a strip. */
 import { useRef, type CSSProperties } from 'react';
-import type { QueuedRequest, QueueRow, QueuesPanel } from '#model/queues-panel.ts';
+import type { QueuedRequest, QueueRow, QueuesPanel } from '#model/panels/queues-panel.ts';
 import { Charts } from '#ui/run/panels/kinds/charts/Charts.tsx';
 import { Lines } from '#ui/run/panels/kinds/parts/Lines.tsx';
 import parts from '#ui/run/panels/kinds/parts/parts.module.css';

@@ -2,8 +2,8 @@
 import { ticks } from 'd3';
 import { useRef } from 'react';
 import { displayWidth } from '#base/display-width.ts';
-import type { RecoveryPanel } from '#model/panels.ts';
-import type { RecoveryItem } from '#model/recovery-chart.ts';
+import type { RecoveryPanel } from '#model/panels/panels.ts';
+import type { RecoveryItem } from '#model/panels/recovery-chart.ts';
 import { Summary } from '#ui/run/panels/kinds/parts/Lines.tsx';
 import { useRowWeights, type RowContent } from '#ui/run/panels/kinds/parts/row-weights.ts';
 import { kindStrings } from '#ui/run/panels/kinds/strings/en.ts';

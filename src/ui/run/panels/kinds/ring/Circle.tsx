@@ -1,6 +1,6 @@
 /** Draws the ring: arcs on the outside and the keys in the middle. */
 import { memo, useId, useMemo } from 'react';
-import type { RingArc } from '#model/panels.ts';
+import type { RingArc } from '#model/panels/panels.ts';
 import { kindStrings } from '#ui/run/panels/kinds/strings/en.ts';
 import { useStrings } from '#ui/shared/use-lab.ts';
 import { arcMiddle, arcPath, circleOf, keysInside, namesOf, onCircle, type Circle as Place } from './geometry.ts';

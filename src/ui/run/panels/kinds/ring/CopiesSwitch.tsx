@@ -2,7 +2,7 @@
 import type { Lab } from '#app/lab.ts';
 import { readingOf } from '#app/narration/rounds/stops.ts';
 import { controllerOf } from '#app/play/stepping/controller.ts';
-import type { CopiesOption } from '#model/server-ring.ts';
+import type { CopiesOption } from '#model/panels/server-ring.ts';
 import { rerun } from '#ui/run/panels/rules/rerun.ts';
 import { useControl } from '#ui/run/use-controller.ts';
 import { useRound } from '#ui/run/use-round.ts';

@@ -1,5 +1,5 @@
 /** Below the grid of copies: the states that are on screen, and the latest change compared with hash mod N. */
-import type { RingChange } from '#model/server-ring.ts';
+import type { RingChange } from '#model/panels/server-ring.ts';
 import { isSavedPage } from '#ui/shared/saved-page.ts';
 import { useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import type { GridLayout } from './grid-layout.ts';

@@ -2,7 +2,7 @@
  * A 12 px glyph, centred on the origin, that shows whether a key's copies agree: a dot, half a dot, two dots, dashes or
  * a cross.
  */
-import type { RingKey } from '#model/panels.ts';
+import type { RingKey } from '#model/panels/panels.ts';
 
 export function KeyGlyph({ kind }: { readonly kind: RingKey['state'] }) {
   switch (kind) {

@@ -6,7 +6,7 @@ import type { CSSProperties, ReactNode } from 'react';
 import { Zap } from 'lucide-react';
 import { joinPhrases } from '#base/prose.ts';
 import type { NodeId } from '#model/protocol.ts';
-import type { CopyState, KeyCopy, ServerRing } from '#model/server-ring.ts';
+import type { CopyState, KeyCopy, ServerRing } from '#model/panels/server-ring.ts';
 import { LOSS_WEIGHT } from '#ui/run/panels/reveal.ts';
 import { Tear } from '#ui/run/panels/kinds/parts/Tear.tsx';
 import { useExplained } from '#ui/run/use-explained.ts';

@@ -2,7 +2,7 @@
 import type { CSSProperties, ReactNode } from 'react';
 import { joinPhrases } from '#base/prose.ts';
 import type { NodeId } from '#model/protocol.ts';
-import type { KeyRow, RingWalk } from '#model/server-ring.ts';
+import type { KeyRow, RingWalk } from '#model/panels/server-ring.ts';
 import { LOSS_WEIGHT } from '#ui/run/panels/reveal.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { useStrings } from '#ui/shared/use-lab.ts';

@@ -2,8 +2,8 @@
 import { useEffect, useRef } from 'react';
 import { groupsOf, isCut } from '#app/run/sides.ts';
 import { isSendingTraffic } from '#model/clients.ts';
-import type { RingPanel } from '#model/panels.ts';
-import type { KeyRow, ServerRing } from '#model/server-ring.ts';
+import type { RingPanel } from '#model/panels/panels.ts';
+import type { KeyRow, ServerRing } from '#model/panels/server-ring.ts';
 import { useNow } from '#ui/run/now.ts';
 import { useSize } from '#ui/shared/hooks/use-size.ts';
 import controls from '#ui/shared/theme/controls.module.css';

@@ -1,6 +1,6 @@
 /** Draws slots or key ranges as a row of boxes, each with its number, owner and load. The keys are drawn above. */
 import { memo, useId, useMemo } from 'react';
-import type { RingArc } from '#model/panels.ts';
+import type { RingArc } from '#model/panels/panels.ts';
 import { kindStrings } from '#ui/run/panels/kinds/strings/en.ts';
 import { zoomFor } from '#ui/run/panels/fit.ts';
 import parts from '#ui/run/panels/kinds/parts/parts.module.css';

@@ -1,5 +1,5 @@
 /** Lists the owners, with bars for share and load on one scale. */
-import type { RingOwner, RingPanel } from '#model/panels.ts';
+import type { RingOwner, RingPanel } from '#model/panels/panels.ts';
 import { ToneGlyph } from '#ui/run/panels/kinds/parts/ToneGlyph.tsx';
 import { kindStrings } from '#ui/run/panels/kinds/strings/en.ts';
 import { memberColour } from '#ui/shared/theme/placement-colours.ts';

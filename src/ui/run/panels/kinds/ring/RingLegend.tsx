@@ -1,5 +1,5 @@
 import { useId } from 'react';
-import type { RingArc, RingKey } from '#model/panels.ts';
+import type { RingArc, RingKey } from '#model/panels/panels.ts';
 import { PanelLegend, Sample } from '#ui/run/panels/kinds/parts/PanelLegend.tsx';
 import { KeyGlyph } from './KeyGlyph.tsx';
 import styles from './Ring.module.css';

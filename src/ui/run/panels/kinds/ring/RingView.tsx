@@ -4,7 +4,7 @@
  * and arrow keys move within it.
  */
 import { useMemo, useRef, useState } from 'react';
-import type { RingOwner, RingPanel } from '#model/panels.ts';
+import type { RingOwner, RingPanel } from '#model/panels/panels.ts';
 import { Key } from '#ui/run/panels/kinds/parts/Key.tsx';
 import { Empty, Lines } from '#ui/run/panels/kinds/parts/Lines.tsx';
 import { kindStrings } from '#ui/run/panels/kinds/strings/en.ts';

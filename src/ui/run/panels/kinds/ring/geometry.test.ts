@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import type { RingArc, RingKey } from '#model/panels.ts';
+import type { RingArc, RingKey } from '#model/panels/panels.ts';
 import { lengthOf } from '#ui/run/panels/kinds/lanes/layout.ts';
 import {
   MIN_DISTANCE,

@@ -2,7 +2,7 @@
 import { arc as sector } from 'd3';
 import type { CentredBox, Point } from '#base/geometry.ts';
 import { cutToColumns, displayWidth } from '#base/display-width.ts';
-import type { RingArc, RingKey, RingPanel } from '#model/panels.ts';
+import type { RingArc, RingKey, RingPanel } from '#model/panels/panels.ts';
 import { lengthOf } from '#ui/run/panels/kinds/lanes/layout.ts';
 
 /** A ring centred on the origin. The keys are inside its arcs. */

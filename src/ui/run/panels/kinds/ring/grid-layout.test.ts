@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { KeyColumn } from '#model/server-ring.ts';
+import type { KeyColumn } from '#model/panels/server-ring.ts';
 import { chooseNames, layoutGrid } from './grid-layout.ts';
 
 function layOut(count: number, missing: readonly number[] = []) {

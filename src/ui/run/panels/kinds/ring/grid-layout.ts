@@ -1,7 +1,13 @@
 /** Fits the grid of copies into its picture. Columns shrink and then merge, so that it never scrolls. Lengths are in px. */
 import type { Size } from '#base/geometry.ts';
 import { displayWidth } from '#base/display-width.ts';
-import { COPY_STATES, type CopyState, type KeyColumn, type KeyCopy, type ServerRing } from '#model/server-ring.ts';
+import {
+  COPY_STATES,
+  type CopyState,
+  type KeyColumn,
+  type KeyCopy,
+  type ServerRing,
+} from '#model/panels/server-ring.ts';
 
 /** The states in which a replica lacks something. */
 export const FLAWS: readonly CopyState[] = ['stale', 'missing', 'lost'];

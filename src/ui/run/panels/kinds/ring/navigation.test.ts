@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { RingArc, RingKey, RingOwner } from '#model/panels.ts';
+import type { RingArc, RingKey, RingOwner } from '#model/panels/panels.ts';
 import { arcItem, keyItem, highlightsOf, emphasisOfArc, ownerItem, nextItem } from './navigation.ts';
 
 const owner = (id: string): RingOwner => ({ id, node: id, label: id, tone: 'idle', share: 0, load: null, text: '' });

@@ -1,5 +1,5 @@
 /** Pure functions for highlighting and keyboard navigation in a ring. */
-import type { RingArc, RingKey, RingPanel } from '#model/panels.ts';
+import type { RingArc, RingKey, RingPanel } from '#model/panels/panels.ts';
 import { isOn } from './geometry.ts';
 
 /** Item names that stay the same from one event to the next. An arc is named by its end and a key by its label. */

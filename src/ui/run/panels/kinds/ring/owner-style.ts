@@ -1,5 +1,5 @@
 import type { CSSProperties } from 'react';
-import { seatColour } from '#model/server-ring.ts';
+import { seatColour } from '#model/panels/server-ring.ts';
 import { paletteColour } from '#app/plugins/epoch-colours.ts';
 
 /** Sets `--owner` to the colour of the server at this position. */

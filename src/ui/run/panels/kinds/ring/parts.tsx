@@ -1,7 +1,7 @@
 /** The parts shared by the ring and the row of boxes: hatching and labelled keys. */
 import { memo } from 'react';
 import type { Point } from '#base/geometry.ts';
-import type { RingArc, RingKey } from '#model/panels.ts';
+import type { RingArc, RingKey } from '#model/panels/panels.ts';
 import { kindStrings } from '#ui/run/panels/kinds/strings/en.ts';
 import { useStrings } from '#ui/shared/use-lab.ts';
 import { keyName, type KeyPlace } from './geometry.ts';

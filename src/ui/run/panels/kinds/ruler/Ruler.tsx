@@ -1,6 +1,6 @@
 /** A number scale with one row above it for each group of items that are positioned on it. */
-import type { RulerPanel } from '#model/panels.ts';
-import type { RulerItem } from '#model/ruler.ts';
+import type { RulerPanel } from '#model/panels/panels.ts';
+import type { RulerItem } from '#model/panels/ruler.ts';
 import { GlossaryLabel } from '#ui/shared/glossary/GlossaryLabel.tsx';
 import { GlossaryText } from '#ui/shared/glossary/GlossaryText.tsx';
 import { colourOf } from '#ui/run/panels/kinds/locks/marks.tsx';

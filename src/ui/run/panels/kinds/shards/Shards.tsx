@@ -2,7 +2,7 @@
 import { Lock } from 'lucide-react';
 import { useRef, type CSSProperties } from 'react';
 import { epochColour } from '#app/plugins/epoch-colours.ts';
-import type { ShardCell, ShardGroup, ShardRow, ShardsPanel } from '#model/shards-panel.ts';
+import type { ShardCell, ShardGroup, ShardRow, ShardsPanel } from '#model/panels/shards-panel.ts';
 import { Empty } from '#ui/run/panels/kinds/parts/Lines.tsx';
 import { useRowWeights, type RowContent } from '#ui/run/panels/kinds/parts/row-weights.ts';
 import { useRevealedRows } from '#ui/run/panels/use-revealed-rows.ts';

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import type { ShardCell, ShardRow, ShardsPanel } from '#model/shards-panel.ts';
+import type { ShardCell, ShardRow, ShardsPanel } from '#model/panels/shards-panel.ts';
 import { fitCell, layoutGrid } from './layout.ts';
 
 const cellOf = (...texts: readonly string[]): ShardCell => ({

@@ -1,7 +1,7 @@
 /** The sizes of the grid of shards, and which keys fit in a cell. The page and saved pictures share them. */
 import type { Size } from '#base/geometry.ts';
 import { textWidth } from '#base/text-width.ts';
-import type { ShardCell, ShardGroup, ShardKey, ShardRow, ShardsPanel } from '#model/shards-panel.ts';
+import type { ShardCell, ShardGroup, ShardKey, ShardRow, ShardsPanel } from '#model/panels/shards-panel.ts';
 
 /** All sizes are in px. */
 export interface GridLayout {

@@ -11,7 +11,7 @@ import type {
   Severity,
   Span,
   Tone,
-} from '#model/panels.ts';
+} from '#model/panels/panels.ts';
 import type { NodeId } from '#model/protocol.ts';
 
 export type RungMark = Rung['marks'][number]['kind'];

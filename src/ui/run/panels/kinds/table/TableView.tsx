@@ -1,5 +1,5 @@
 /** A panel that shows a plugin's table, for example of votes, pending reads or sessions. */
-import type { TableCell, TablePanel } from '#model/panels.ts';
+import type { TableCell, TablePanel } from '#model/panels/panels.ts';
 import { GlossaryLabel } from '#ui/shared/glossary/GlossaryLabel.tsx';
 import { epochColour, epochInk } from '#app/plugins/epoch-colours.ts';
 import { Empty, SeverityIcon } from '#ui/run/panels/kinds/parts/Lines.tsx';

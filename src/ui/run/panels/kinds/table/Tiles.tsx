@@ -3,7 +3,7 @@ import { Fragment, useRef, type CSSProperties } from 'react';
 import { fateOf } from '#app/play/ask/fate.ts';
 import { hasQuestions } from '#app/play/ask/load-inquiry.ts';
 import { joinPhrases, withLabel } from '#base/prose.ts';
-import type { Conclusion, TableCell, TablePanel, TableRow } from '#model/panels.ts';
+import type { Conclusion, TableCell, TablePanel, TableRow } from '#model/panels/panels.ts';
 import { useNow } from '#ui/run/now.ts';
 import { cellStyle } from '#ui/run/panels/kinds/parts/cell-style.ts';
 import cells from '#ui/run/panels/kinds/parts/cells.module.css';

@@ -1,4 +1,4 @@
-import type { ShownChunk } from '#model/chunks-panel.ts';
+import type { ShownChunk } from '#model/panels/chunks-panel.ts';
 import { defineStrings } from '#model/language.ts';
 
 const en = {

@@ -1,5 +1,5 @@
 import { defineStrings } from '#model/language.ts';
-import type { QueuedRequest } from '#model/queues-panel.ts';
+import type { QueuedRequest } from '#model/panels/queues-panel.ts';
 
 const en = {
   columns: { server: 'Server', working: 'Working', waiting: 'Waiting', received: 'Received' },
