@@ -11,9 +11,9 @@ import type { World } from '#model/world.ts';
 import { planOutcome } from '#testing/plan-outcome.ts';
 import { runScenario } from '#testing/recovery-run.ts';
 import { sweep } from '#testing/sweep.ts';
-import multiPrimary from './multi-primary/index.ts';
-import primaryBackup from './primary-backup/index.ts';
-import recovery from './recovery/index.ts';
+import multiPrimary from '#protocols/multi-primary/index.ts';
+import primaryBackup from '#protocols/primary-backup/index.ts';
+import recovery from '#protocols/recovery/index.ts';
 
 describe('a write whose last copy disappears is lost', () => {
   test.each(['put x 1', 'append x 1', 'delete x'])('primary-backup: %s', (command) => {

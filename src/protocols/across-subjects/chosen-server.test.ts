@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { planOutcome } from '#testing/plan-outcome.ts';
 import { sweep } from '#testing/sweep.ts';
-import { plugins } from './index.ts';
+import { plugins } from '#protocols/index.ts';
 
 async function outcomeOf(name: string, plan: string, uncorrected: string[] = []) {
   const plugin = await plugins.find((source) => source.name === name)!.load();

@@ -12,8 +12,8 @@ import type { Scenario } from '#model/trace.ts';
 import { silencingActions, violatingRun } from '#testing/harmless-actions.ts';
 import { sample } from '#testing/sample.ts';
 import { presetOf } from '#testing/scenario-run.ts';
-import { plugins } from './index.ts';
-import ring from './ring/index.ts';
+import { plugins } from '#protocols/index.ts';
+import ring from '#protocols/ring/index.ts';
 
 function silencingInScenario(plugin: ProtocolPlugin, id: string): readonly string[] {
   const { scenario, until } = presetOf(plugin, id);

@@ -6,10 +6,10 @@ import type { Effect } from '#model/protocol.ts';
 import { planResults } from '#testing/correction-pair.ts';
 import { withBug } from '#testing/planted-bug.ts';
 import { sweep } from '#testing/sweep.ts';
-import chubby from './chubby/index.ts';
-import consul from './consul-lock/index.ts';
-import etcd from './etcd-lock/index.ts';
-import rowLock from './row-lock/index.ts';
+import chubby from '#protocols/chubby/index.ts';
+import consul from '#protocols/consul-lock/index.ts';
+import etcd from '#protocols/etcd-lock/index.ts';
+import rowLock from '#protocols/row-lock/index.ts';
 
 const violatedIn = (plugin: ProtocolPlugin, plan: string, parts: ScenarioParts = {}): readonly string[] =>
   planResults(plugin, plan, { servers: 2, clients: 2, network: { latency: '5ms' }, ...parts }).violated;

@@ -4,13 +4,13 @@ import { assemble, type ScenarioParts } from '#app/share/scenario.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { playUntil } from '#testing/run-texts.ts';
 import { playedBranch } from '#testing/played-branch.ts';
-import multiPaxos from './multi-paxos/index.ts';
-import paxos from './paxos/index.ts';
-import raft from './raft/index.ts';
-import ring from './ring/index.ts';
-import sharded from './sharded/index.ts';
-import zab from './zab/index.ts';
-import { NO_ZXID } from './zab/node/zxid.ts';
+import multiPaxos from '#protocols/multi-paxos/index.ts';
+import paxos from '#protocols/paxos/index.ts';
+import raft from '#protocols/raft/index.ts';
+import ring from '#protocols/ring/index.ts';
+import sharded from '#protocols/sharded/index.ts';
+import zab from '#protocols/zab/index.ts';
+import { NO_ZXID } from '#protocols/zab/node/zxid.ts';
 
 /** The explanations of all notes of a run. `plan` has a semicolon between its lines. */
 function notesOf(plugin: ProtocolPlugin, plan: string, until: number, parts: ScenarioParts): string {

@@ -11,7 +11,7 @@ import { GAPS, LastingFaults } from '#testing/availability/lasting/cases.ts';
 import { CLUSTERS } from '#testing/availability/lasting/clusters.ts';
 import { LIMITS, SENDS_ONCE } from '#testing/availability/lasting/limits.ts';
 import { EXPERIMENTS } from '#testing/availability/subjects.ts';
-import { plugins } from './index.ts';
+import { plugins } from '#protocols/index.ts';
 
 const seed = inject('propertySeed');
 const load = (subject: string): Promise<ProtocolPlugin> => plugins.find(({ name }) => name === subject)!.load();

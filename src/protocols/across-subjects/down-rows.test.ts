@@ -3,7 +3,7 @@ import { initialCheckState } from '#checks/properties.ts';
 import { play } from '#kernel/replay.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
 import { parse } from '#model/text.ts';
-import { plugins } from './index.ts';
+import { plugins } from '#protocols/index.ts';
 
 test.each(['raft', 'zab'])('%s keeps the log row of a server that crashes before its first write', async (name) => {
   const plugin = await plugins.find((one) => one.name === name)!.load();

@@ -12,7 +12,7 @@ import type { ProtocolPlugin } from '#model/plugin.ts';
 import { parsePlan } from '#model/text.ts';
 import { DEFAULT_NETWORK, type Scenario } from '#model/trace.ts';
 import { sweep } from '#testing/sweep.ts';
-import { plugins } from './index.ts';
+import { plugins } from '#protocols/index.ts';
 
 /** Messages between servers, message delays between the request and its response, and synced writes. */
 type Cost = readonly [messages: number, delays: number, syncs: number];

@@ -4,9 +4,9 @@ import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { presetOf, replayScenario } from '#testing/scenario-run.ts';
 import { checkMoment, initialCheckState } from '#checks/properties.ts';
-import primaryBackup from './primary-backup/index.ts';
-import redlock from './redlock/index.ts';
-import zab from './zab/index.ts';
+import primaryBackup from '#protocols/primary-backup/index.ts';
+import redlock from '#protocols/redlock/index.ts';
+import zab from '#protocols/zab/index.ts';
 
 /** What a node's counter shows during a scenario, without repeats. */
 async function countsOf(plugin: ProtocolPlugin, id: string, node: NodeId): Promise<readonly string[]> {

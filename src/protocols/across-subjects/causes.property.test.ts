@@ -22,7 +22,7 @@ import {
 } from '#testing/fault-replays.ts';
 import { sample, samplePairs } from '#testing/sample.ts';
 import { sweep } from '#testing/sweep.ts';
-import { plugins } from './index.ts';
+import { plugins } from '#protocols/index.ts';
 
 const RUNS_PER_SUBJECT = 4;
 

@@ -11,10 +11,10 @@ import { checkOutlooks, shownOutlook } from '#testing/outlook-check.ts';
 import { consecutiveSeeds } from '#testing/random-checks.ts';
 import { sample } from '#testing/sample.ts';
 import { failoverComesTrue } from '#testing/write-probe.ts';
-import multiPrimary from './multi-primary/index.ts';
-import primaryBackup from './primary-backup/index.ts';
-import type { FailoverExpectation } from './primary-backup/story/outlook.ts';
-import sharded from './sharded/index.ts';
+import multiPrimary from '#protocols/multi-primary/index.ts';
+import primaryBackup from '#protocols/primary-backup/index.ts';
+import type { FailoverExpectation } from '#protocols/primary-backup/story/outlook.ts';
+import sharded from '#protocols/sharded/index.ts';
 
 const MONITOR = { failover: 'monitor', failoverTimeout: 800 };
 const CONFIGURATIONS: readonly Scenario['config'][] = [

@@ -13,7 +13,7 @@ import { clockScheduler } from '#kernel/schedule.ts';
 import { withUncorrected } from '#model/corrections.ts';
 import { openSaved } from '#testing/saved-runs/replayed.ts';
 import { savedIn } from '#testing/saved-runs/saved.ts';
-import { plugins } from './index.ts';
+import { plugins } from '#protocols/index.ts';
 
 /** A frozen run, the check that fails, and another scenario if the frozen one does not show the harm. */
 type Bug = readonly [run: string, check: string, parts?: ScenarioParts];

@@ -3,7 +3,7 @@ import { play } from '#kernel/replay.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
 import { listedScenarios } from '#model/scenario-preset.ts';
 import { writeValue } from '#model/value-text.ts';
-import { plugins } from './index.ts';
+import { plugins } from '#protocols/index.ts';
 
 const EXPECTED: { readonly [subject: string]: readonly string[] } = {
   ring: ['item: 1 (version n3:1)', 'request: c1: put x 1', 'context: n3:1', 'arc: …133°'],

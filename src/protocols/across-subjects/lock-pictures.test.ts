@@ -15,7 +15,7 @@ import { localTime, type Moment, type NodeRecord } from '#model/world.ts';
 import type { LockObserved } from '#protocols/shared/locks/verify/observed.ts';
 import { lockPictures } from '#testing/lock-picture.ts';
 import { presetOf, replayScenario } from '#testing/scenario-run.ts';
-import { plugins } from './index.ts';
+import { plugins } from '#protocols/index.ts';
 
 const WITH_TOKENS = ['zookeeper-lock', 'etcd-lock', 'consul-lock', 'chubby', 'row-lock'];
 const SERVICES = [...WITH_TOKENS, 'redis-lock', 'redlock'];

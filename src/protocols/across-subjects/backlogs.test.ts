@@ -6,11 +6,11 @@ import { clockSchedulerUntil } from '#kernel/schedule.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { withStep } from '#testing/audits.ts';
 import { LIMITS } from '#model/world.ts';
-import chubby from './chubby/index.ts';
-import consul from './consul-lock/index.ts';
-import etcd from './etcd-lock/index.ts';
-import rowLock from './row-lock/index.ts';
-import sharded from './sharded/index.ts';
+import chubby from '#protocols/chubby/index.ts';
+import consul from '#protocols/consul-lock/index.ts';
+import etcd from '#protocols/etcd-lock/index.ts';
+import rowLock from '#protocols/row-lock/index.ts';
+import sharded from '#protocols/sharded/index.ts';
 
 /** Returns a node's error, or else the outcomes of c2's operations. The checkers are too slow for this many locks. */
 function outcomesOf(plugin: ProtocolPlugin, parts: ScenarioParts): string {

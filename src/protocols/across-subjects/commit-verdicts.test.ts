@@ -12,11 +12,11 @@ import type { World } from '#model/world.ts';
 import { threePhaseSchedules, twoPhaseSchedules } from '#testing/commit-schedules.ts';
 import { Future } from '#testing/outlook-check.ts';
 import { presetOf } from '#testing/scenario-run.ts';
-import threePhase from './three-phase/index.ts';
-import type { SiteState } from './three-phase/node/state.ts';
-import { isBlocked } from './three-phase/verify/blocked.ts';
-import twoPhase from './two-phase/index.ts';
-import { blockedIn, stateOf } from './two-phase/verify/doubt.ts';
+import threePhase from '#protocols/three-phase/index.ts';
+import type { SiteState } from '#protocols/three-phase/node/state.ts';
+import { isBlocked } from '#protocols/three-phase/verify/blocked.ts';
+import twoPhase from '#protocols/two-phase/index.ts';
+import { blockedIn, stateOf } from '#protocols/two-phase/verify/doubt.ts';
 
 const WRITE = '100ms request c1>n1 put x 1; put y 2; put z 3';
 

@@ -5,8 +5,8 @@
  */
 import { expect, test } from 'vitest';
 import { planOutcome } from '#testing/plan-outcome.ts';
-import chubby from './chubby/index.ts';
-import store from './store/index.ts';
+import chubby from '#protocols/chubby/index.ts';
+import store from '#protocols/store/index.ts';
 
 function lateCatchUp([a, b, c, d, e]: readonly string[], [first, losing, winning]: readonly string[]): string {
   return `0s fire ${e} election; 600ms crash ${a}; 700ms request c1 ${first}; 1300ms slow ${a}>${e} 4s; 1300ms restart ${a};

@@ -1,8 +1,8 @@
 /** @module-tag slow */
 import { expect, test } from 'vitest';
 import { auditPlan } from '#testing/audits.ts';
-import chubby from './chubby/index.ts';
-import rowLock from './row-lock/index.ts';
+import chubby from '#protocols/chubby/index.ts';
+import rowLock from '#protocols/row-lock/index.ts';
 
 const parts = { servers: 2, clients: 2 };
 const PASSED = { failure: null, obstacle: null };

@@ -11,12 +11,12 @@ import { lostWrites } from '#checks/lost-writes.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { parsePlan } from '#model/text.ts';
 import { playedBranch } from '#testing/played-branch.ts';
-import multiPaxos from './multi-paxos/index.ts';
-import multiPrimary from './multi-primary/index.ts';
-import primaryBackup from './primary-backup/index.ts';
-import raft from './raft/index.ts';
-import ring from './ring/index.ts';
-import zab from './zab/index.ts';
+import multiPaxos from '#protocols/multi-paxos/index.ts';
+import multiPrimary from '#protocols/multi-primary/index.ts';
+import primaryBackup from '#protocols/primary-backup/index.ts';
+import raft from '#protocols/raft/index.ts';
+import ring from '#protocols/ring/index.ts';
+import zab from '#protocols/zab/index.ts';
 
 const SERVERS = ['n1', 'n2', 'n3'];
 const START_MS = 2_000;

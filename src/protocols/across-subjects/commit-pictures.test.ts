@@ -10,8 +10,8 @@ import { parsePlan } from '#model/text.ts';
 import type { Narrated } from '#model/view.ts';
 import { playedBranch } from '#testing/played-branch.ts';
 import { presetOf } from '#testing/scenario-run.ts';
-import threePhase from './three-phase/index.ts';
-import twoPhase from './two-phase/index.ts';
+import threePhase from '#protocols/three-phase/index.ts';
+import twoPhase from '#protocols/two-phase/index.ts';
 
 async function watch(...run: Parameters<typeof playedBranch>) {
   const branch = playedBranch(...run);

@@ -9,19 +9,19 @@ import type { Effect } from '#model/protocol.ts';
 import { withStep } from '#testing/audits.ts';
 import { withBug } from '#testing/planted-bug.ts';
 import { PLANTED_BUGS } from '#testing/planted-bugs.ts';
-import multiPaxos from './multi-paxos/index.ts';
-import paxos from './paxos/index.ts';
-import type { State as PaxosState } from './paxos/node/state.ts';
-import raft from './raft/index.ts';
-import type { State as RaftState } from './raft/node/state.ts';
-import ring from './ring/index.ts';
-import type { Message as RingMessage, State as RingState } from './ring/node/state.ts';
-import type { ClientMessage } from './shared/client/node/wire.ts';
-import { opOf } from './shared/kit/node/command.ts';
-import twoPhase from './two-phase/index.ts';
-import type { Message as CommitMessage, State as CommitState } from './two-phase/node/state.ts';
-import zab from './zab/index.ts';
-import type { State as ZabState } from './zab/node/state.ts';
+import multiPaxos from '#protocols/multi-paxos/index.ts';
+import paxos from '#protocols/paxos/index.ts';
+import type { State as PaxosState } from '#protocols/paxos/node/state.ts';
+import raft from '#protocols/raft/index.ts';
+import type { State as RaftState } from '#protocols/raft/node/state.ts';
+import ring from '#protocols/ring/index.ts';
+import type { Message as RingMessage, State as RingState } from '#protocols/ring/node/state.ts';
+import type { ClientMessage } from '#protocols/shared/client/node/wire.ts';
+import { opOf } from '#protocols/shared/kit/node/command.ts';
+import twoPhase from '#protocols/two-phase/index.ts';
+import type { Message as CommitMessage, State as CommitState } from '#protocols/two-phase/node/state.ts';
+import zab from '#protocols/zab/index.ts';
+import type { State as ZabState } from '#protocols/zab/node/state.ts';
 
 function withEffects<M>(
   plugin: ProtocolPlugin,

@@ -11,7 +11,7 @@ import type { LockPanel } from '#model/panels/panels.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { ScenarioPreset } from '#model/scenario-preset.ts';
 import { presetOf } from '#testing/scenario-run.ts';
-import { plugins } from './index.ts';
+import { plugins } from '#protocols/index.ts';
 
 const LOADED = await Promise.all(plugins.map(({ load }) => load()));
 

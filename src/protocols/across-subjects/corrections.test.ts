@@ -6,10 +6,10 @@ import { NEWEST_FORMAT } from '#app/share/format.ts';
 import { connectionCorrections } from '#model/connection-corrections.ts';
 import { NETWORK_CORRECTIONS } from '#model/network-corrections.ts';
 import { clientCorrections } from '#protocols/shared/client/node/corrections.ts';
-import { attached } from './attached/attached.ts';
-import { plugins } from './index.ts';
+import { attached } from '#protocols/attached/attached.ts';
+import { plugins } from '#protocols/index.ts';
 
-const SOURCE = dirname(import.meta.dirname);
+const SOURCE = join(import.meta.dirname, '../..');
 
 function importedFiles(entry: string): string[] {
   const files = new Set([entry]);

@@ -5,9 +5,9 @@ import { clockSchedulerUntil } from '#kernel/schedule.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { parsePlan } from '#model/text.ts';
 import { DEFAULT_NETWORK, type Scenario } from '#model/trace.ts';
-import primaryBackup from './primary-backup/index.ts';
-import raft from './raft/index.ts';
-import zab from './zab/index.ts';
+import primaryBackup from '#protocols/primary-backup/index.ts';
+import raft from '#protocols/raft/index.ts';
+import zab from '#protocols/zab/index.ts';
 
 /** The second write arrives 10 ms into the first one's fsync of 40 ms. Returns when each was acknowledged. */
 function runWrites({ protocol }: ProtocolPlugin, strictFsync: boolean) {

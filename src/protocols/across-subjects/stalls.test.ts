@@ -8,14 +8,14 @@ import type { ProtocolPlugin } from '#model/plugin.ts';
 import { auditPlan, withStep } from '#testing/audits.ts';
 import { planOutcome } from '#testing/plan-outcome.ts';
 import { withBug } from '#testing/planted-bug.ts';
-import multiPaxos from './multi-paxos/index.ts';
-import paxos from './paxos/index.ts';
-import type * as Paxos from './paxos/node/state.ts';
-import raft from './raft/index.ts';
-import type * as Raft from './raft/node/state.ts';
-import { applyWrites } from './shared/transactions/node/operations.ts';
-import twoPhase from './two-phase/index.ts';
-import type * as TwoPhase from './two-phase/node/state.ts';
+import multiPaxos from '#protocols/multi-paxos/index.ts';
+import paxos from '#protocols/paxos/index.ts';
+import type * as Paxos from '#protocols/paxos/node/state.ts';
+import raft from '#protocols/raft/index.ts';
+import type * as Raft from '#protocols/raft/node/state.ts';
+import { applyWrites } from '#protocols/shared/transactions/node/operations.ts';
+import twoPhase from '#protocols/two-phase/index.ts';
+import type * as TwoPhase from '#protocols/two-phase/node/state.ts';
 
 const violatedBy = (...args: Parameters<typeof planOutcome>) => planOutcome(...args).record.verdicts().violated;
 
