@@ -24,11 +24,11 @@ const siblings = (own: string, text: string) =>
   );
 
 describe('the sources', () => {
-  test('every folder of src/protocols except own and shared is a plugin', () => {
+  test('every folder of src/protocols except across-subjects, own and shared is a plugin', () => {
     const others = foldersIn('src/protocols').filter(
       (folder) => !existsSync(join(root, 'src/protocols', folder, 'index.ts')),
     );
-    expect(others).toEqual(['own', 'shared']);
+    expect(others).toEqual(['across-subjects', 'own', 'shared']);
   });
 
   test.each(foldersIn('src/protocols'))('%s imports no sibling', (folder) => {
