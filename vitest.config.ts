@@ -35,7 +35,7 @@ const sharedOptions = {
   testTimeout: 30_000,
   hookTimeout: 30_000,
   expect: { poll: { timeout: 30_000 } },
-  setupFiles: ['src/testing/property-seed.ts'],
+  setupFiles: ['src/testing/vitest/property-seed.ts'],
   provide: { propertySeed: Number(seedText) },
 };
 
@@ -79,7 +79,7 @@ export default defineConfig({
           ...sharedOptions,
           name: 'unit',
           // Not in the browser, where the page and its workers must agree on the form of a table.
-          setupFiles: [...sharedOptions.setupFiles, 'src/testing/large-tables.ts'],
+          setupFiles: [...sharedOptions.setupFiles, 'src/testing/vitest/large-tables.ts'],
           include: ['src/**/*.test.{ts,tsx}'],
           exclude: ['src/**/*.browser.test.ts', ...skippedFiles],
           tags: [{ name: 'slow', description: 'Runs in `npm run test:slow` instead of `npm test`.' }],

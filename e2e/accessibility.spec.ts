@@ -1,6 +1,6 @@
 // Checks that axe finds no serious violations in light and dark themes and on a phone, with faults and with each dialog
 // open.
-import { sample } from '#testing/sample.ts';
+import { sample } from '#testing/vitest/sample.ts';
 import { expectNotScrolling, findings, findingsLightAndDark } from './axe.ts';
 import { expect, test, type Lab } from './lab.ts';
 import { skipUnlessSampled } from './sampled.ts';

@@ -1,6 +1,6 @@
 /** Asking "Can this still happen?" by clicking, and playing and sharing the answer. */
 import type { Locator } from '@playwright/test';
-import { sample } from '#testing/sample.ts';
+import { sample } from '#testing/vitest/sample.ts';
 import { expect } from './expect.ts';
 import { test, type Lab } from './lab.ts';
 import { skipUnlessSampled } from './sampled.ts';

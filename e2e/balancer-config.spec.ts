@@ -1,6 +1,6 @@
 // Tests dropping an nginx or HAProxy file on the site.
 import type { Locator } from '@playwright/test';
-import { sampleConfig } from '#testing/balancer-rows.ts';
+import { sampleConfig } from '#testing/real-systems/balancer-rows.ts';
 import { findingsLightAndDark } from './axe.ts';
 import { expect, test } from './lab.ts';
 

@@ -4,7 +4,7 @@ import { addressOfSubject } from '#app/tool-pages/load/load-address.ts';
 import { describeSubjects } from '#app/site/subjects/subjects.ts';
 import type { Language } from '#model/language.ts';
 import { plugins } from '#protocols/index.ts';
-import { sample } from '#testing/sample.ts';
+import { sample } from '#testing/vitest/sample.ts';
 import { routes } from '#ui/root/routes.ts';
 import { expect, test } from './lab.ts';
 import { RESULTS } from './page-results.ts';

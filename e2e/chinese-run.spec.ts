@@ -4,7 +4,7 @@ import { test as fresh, type Page } from '@playwright/test';
 import { plugins } from '#protocols/index.ts';
 import { root } from '#setup/dependencies.mjs';
 import { readLoadReport } from '#setup/load-sizes.mjs';
-import { sample } from '#testing/sample.ts';
+import { sample } from '#testing/vitest/sample.ts';
 import { CHINESE } from '#translations/zh-Hans/zh-text.ts';
 import { hiddenPixels } from './hidden-pixels.ts';
 import { expect, linkTo, test } from './lab.ts';

@@ -6,7 +6,7 @@ import { addressOf, filesIn, listen } from '#cli/site.ts';
 import { openingScenario } from '#model/scenario-preset.ts';
 import { plugins } from '#protocols/index.ts';
 import { root } from '#setup/dependencies.mjs';
-import { sample } from '#testing/sample.ts';
+import { sample } from '#testing/vitest/sample.ts';
 import { expect, test } from './lab.ts';
 
 const FOLDER = join(root, 'node_modules/.cache/development-site');

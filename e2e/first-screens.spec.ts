@@ -2,7 +2,7 @@
 // be readable, and the screen must be accessible. chinese-run.spec.ts has the walk in Chinese.
 import { openingScenario } from '#model/scenario-preset.ts';
 import { plugins } from '#protocols/index.ts';
-import { sample } from '#testing/sample.ts';
+import { sample } from '#testing/vitest/sample.ts';
 import { findingsLightAndDark } from './axe.ts';
 import { defaultRunOf, firstScenariosOf } from './default-runs.ts';
 import { hiddenPixels } from './hidden-pixels.ts';

@@ -1,5 +1,5 @@
 // Tests that keyboard users never lose the focus, and that the focus and the selection agree.
-import { sample } from '#testing/sample.ts';
+import { sample } from '#testing/vitest/sample.ts';
 import { expect, test, type Lab } from './lab.ts';
 import { skipUnlessSampled } from './sampled.ts';
 

@@ -1,5 +1,5 @@
 // Tests keyboard operation, disabling single-key shortcuts, and reduced motion.
-import { sample } from '#testing/sample.ts';
+import { sample } from '#testing/vitest/sample.ts';
 import { expect, test, type Lab } from './lab.ts';
 import { skipUnlessSampled } from './sampled.ts';
 

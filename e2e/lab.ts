@@ -5,7 +5,7 @@
 import { test as base, type Browser, type Locator, type Page } from '@playwright/test';
 import type { Preferences } from '#app/state.ts';
 import type { Point } from '#base/geometry.ts';
-import { linkTo, type Run } from '#testing/run-links.ts';
+import { linkTo, type Run } from '#testing/app/run-links.ts';
 import { borrow } from './browsers.ts';
 import { expect } from './expect.ts';
 import { ScreenParts, type Drawer } from './screen-parts.ts';
@@ -402,4 +402,4 @@ export async function elsewhere(browser: Browser, visit: (lab: Lab) => Promise<v
 }
 
 export { expect } from './expect.ts';
-export { linkTo, type Run } from '#testing/run-links.ts';
+export { linkTo, type Run } from '#testing/app/run-links.ts';

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { decodeLoadTest, encodeLoadTest } from '#app/tool-pages/load/load-link.ts';
 import type { RunSpec } from '#app/tool-pages/load/load-test.ts';
 import balancer from '#protocols/balancer/index.ts';
-import { reportOf, smallLoadTest } from '#testing/load-tests.ts';
+import { reportOf, smallLoadTest } from '#testing/app/load-tests.ts';
 import { findingsLightAndDark } from './axe.ts';
 import { elsewhere, expect, test } from './lab.ts';
 import { button, clickChart, expectMeasured, field, region, slider } from './measured-page.ts';

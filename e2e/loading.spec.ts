@@ -7,8 +7,8 @@ import { recordTrips } from '#bench/lock-step.ts';
 import { SITE_FOLDER } from '#cli/site.ts';
 import { openingScenario } from '#model/scenario-preset.ts';
 import { plugins } from '#protocols/index.ts';
-import { linkTo } from '#testing/run-links.ts';
-import { sample } from '#testing/sample.ts';
+import { linkTo } from '#testing/app/run-links.ts';
+import { sample } from '#testing/vitest/sample.ts';
 
 /** Never answers the matching assets. Returns the list of those that have been requested. */
 async function hold(page: Page, isHeld: (file: string) => boolean): Promise<readonly string[]> {

@@ -2,7 +2,7 @@
 import { formSettings } from '#model/presets.ts';
 import { plugins } from '#protocols/index.ts';
 import raft from '#protocols/raft/index.ts';
-import { sample } from '#testing/sample.ts';
+import { sample } from '#testing/vitest/sample.ts';
 import { expect, test } from './lab.ts';
 import { testOnSharedPages } from './shared-pages.ts';
 

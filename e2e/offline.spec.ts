@@ -9,7 +9,7 @@ import { openingScenario } from '#model/scenario-preset.ts';
 import { plugins } from '#protocols/index.ts';
 import { root } from '#setup/dependencies.mjs';
 import { readLoadReport } from '#setup/load-sizes.mjs';
-import { sample } from '#testing/sample.ts';
+import { sample } from '#testing/vitest/sample.ts';
 import { assetHeaders } from '#tools/site/asset-headers.ts';
 import { slowAnimationLoops } from './frame-rate.ts';
 import { expect, Lab } from './lab.ts';

@@ -2,7 +2,7 @@
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
-import { counterSource } from '#testing/counter-source.ts';
+import { counterSource } from '#testing/own-protocols/counter-source.ts';
 import { findings, findingsLightAndDark } from './axe.ts';
 import { expect, Lab, test } from './lab.ts';
 import { skipUnlessSampled } from './sampled.ts';

@@ -8,7 +8,7 @@ import { createInterface } from 'node:readline';
 import { expect, test } from '@playwright/test';
 import { TOP_LEVEL_INPUTS } from '#setup/build-id.mjs';
 import { root } from '#setup/dependencies.mjs';
-import { sample } from '#testing/sample.ts';
+import { sample } from '#testing/vitest/sample.ts';
 import { skipUnlessSampled } from './sampled.ts';
 
 // The tests run in order, because they share the installation.

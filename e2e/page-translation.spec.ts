@@ -4,9 +4,9 @@
  */
 import type { Locator } from '@playwright/test';
 import { plugins } from '#protocols/index.ts';
-import { findStaleTexts, TRANSLATORS } from '#testing/page-translators.ts';
-import { sample } from '#testing/sample.ts';
-import { HISTORY, LOG } from '#testing/translation-inputs.ts';
+import { findStaleTexts, TRANSLATORS } from '#testing/languages/page-translators.ts';
+import { sample } from '#testing/vitest/sample.ts';
+import { HISTORY, LOG } from '#testing/languages/translation-inputs.ts';
 import { expect, linkTo, test, type Lab } from './lab.ts';
 
 test.use({ viewport: { width: 1440, height: 900 }, contextOptions: { reducedMotion: 'reduce' } });

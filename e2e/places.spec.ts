@@ -1,6 +1,6 @@
 // Tests that nothing in the header or the bar overlaps, and that the layout does not shift while a run plays.
 import type { Locator } from '@playwright/test';
-import { sample } from '#testing/sample.ts';
+import { sample } from '#testing/vitest/sample.ts';
 import { savedIn } from '#testing/saved-runs/saved.ts';
 import { expect, test, type Lab } from './lab.ts';
 import { skipUnlessSampled } from './sampled.ts';

@@ -1,7 +1,7 @@
 // Tests writing a handout, and reading it on a phone, in a presentation and embedded.
 import type { Page } from '@playwright/test';
 import { linkToHandout } from '#app/share/handout-link.ts';
-import { DISARMED_TEXT, handoutFrom, HOSTILE_TEXT, TWO_RUNS } from '#testing/handouts.ts';
+import { DISARMED_TEXT, handoutFrom, HOSTILE_TEXT, TWO_RUNS } from '#testing/app/handouts.ts';
 import { findings } from './axe.ts';
 import { expect, test } from './lab.ts';
 

@@ -1,5 +1,5 @@
 import { test } from '@playwright/test';
-import { isInSample } from '#testing/sample.ts';
+import { isInSample } from '#testing/vitest/sample.ts';
 
 const ONE_IN = 10;
 

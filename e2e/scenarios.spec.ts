@@ -1,6 +1,6 @@
 // Plays every Raft scenario to its end at maximum speed, and checks its outcome and that the page logs no errors.
 import raft from '#protocols/raft/index.ts';
-import { sample } from '#testing/sample.ts';
+import { sample } from '#testing/vitest/sample.ts';
 import { expect, test } from './lab.ts';
 import { testOnSharedPages } from './shared-pages.ts';
 

@@ -4,7 +4,7 @@ import { encodeLink } from '#app/share/codec.ts';
 import { traceUntil } from '#model/trace.ts';
 import zab from '#protocols/zab/index.ts';
 import { withPublicUrl } from '#setup/public-url.mjs';
-import { wrap } from '#testing/damaged-links.ts';
+import { wrap } from '#testing/generators/damaged-links.ts';
 import { expect, test } from './lab.ts';
 
 async function linkAt(position: number): Promise<string> {

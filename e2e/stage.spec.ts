@@ -1,5 +1,5 @@
 // Tests the stage with nine servers, and its cards and links. first-screens.spec.ts measures it in every subject.
-import { sample } from '#testing/sample.ts';
+import { sample } from '#testing/vitest/sample.ts';
 import { expect, linkTo, test } from './lab.ts';
 import { showRun } from './show-run.ts';
 import { expectClearStage, expectTorn, partition } from './stage-checks.ts';

@@ -1,6 +1,6 @@
 /** Editing the start in the picture. */
 import type { Page } from '@playwright/test';
-import { sample } from '#testing/sample.ts';
+import { sample } from '#testing/vitest/sample.ts';
 import { expect, test } from './lab.ts';
 import { skipUnlessSampled } from './sampled.ts';
 

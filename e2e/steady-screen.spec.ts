@@ -1,6 +1,6 @@
 // Tests that no text moves the stage or the bar, and that the run screen works when it is zoomed or read aloud.
 import { plugins } from '#protocols/index.ts';
-import { samplePairs } from '#testing/sample.ts';
+import { samplePairs } from '#testing/vitest/sample.ts';
 import { wcagFindings } from './axe.ts';
 import { expect, test, type Lab } from './lab.ts';
 import { skipUnlessSampled } from './sampled.ts';

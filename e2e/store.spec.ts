@@ -6,7 +6,7 @@ import { decodeLoadTest, encodeLoadTest } from '#app/tool-pages/load/load-link.t
 import { specsOf, type LoadTest, type RunSpec } from '#app/tool-pages/load/load-test.ts';
 import { traceUntil } from '#model/trace.ts';
 import store from '#protocols/store/index.ts';
-import { reportOf, smallStoreTest } from '#testing/load-tests.ts';
+import { reportOf, smallStoreTest } from '#testing/app/load-tests.ts';
 import { findingsLightAndDark } from './axe.ts';
 import { expect, test } from './lab.ts';
 import { button, clickChart, expectMeasured, field, region, slider } from './measured-page.ts';

@@ -6,7 +6,7 @@ import { coreSubjectStrings } from '#app/site/subjects/strings/core.ts';
 import { describeSubjects } from '#app/site/subjects/subjects.ts';
 import { openingScenario } from '#model/scenario-preset.ts';
 import { plugins } from '#protocols/index.ts';
-import { sample } from '#testing/sample.ts';
+import { sample } from '#testing/vitest/sample.ts';
 import { findings, findingsLightAndDark } from './axe.ts';
 import { expect, test, type Lab } from './lab.ts';
 import { skipUnlessSampled } from './sampled.ts';

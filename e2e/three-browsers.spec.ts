@@ -1,6 +1,6 @@
 /** In each browser, a user steps, crashes a server, draws a partition and copies the link, which another browser opens. */
 import { expect, test, type Page } from '@playwright/test';
-import { sample } from '#testing/sample.ts';
+import { sample } from '#testing/vitest/sample.ts';
 import { button, click, locate } from './other-browser-input.ts';
 import { findOthers, type OtherBrowser, type Point } from './other-browsers.ts';
 

@@ -2,7 +2,7 @@
 import type { Page } from '@playwright/test';
 import { encodeLoadTest } from '#app/tool-pages/load/load-link.ts';
 import balancer from '#protocols/balancer/index.ts';
-import { smallLoadTest } from '#testing/load-tests.ts';
+import { smallLoadTest } from '#testing/app/load-tests.ts';
 import { elsewhere, expect, test } from './lab.ts';
 import { button, expectMeasured, region } from './measured-page.ts';
 

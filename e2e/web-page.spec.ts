@@ -6,7 +6,7 @@ import { expect, test, type Page } from '@playwright/test';
 import { encodeLink } from '#app/share/codec.ts';
 import { TEMPLATE_FILES, writeWebPage } from '#app/share/web-page-html.ts';
 import { plugins } from '#protocols/index.ts';
-import { sample } from '#testing/sample.ts';
+import { sample } from '#testing/vitest/sample.ts';
 import { Lab } from './lab.ts';
 import { findOthers } from './other-browsers.ts';
 import { OwnSite } from './own-site.ts';

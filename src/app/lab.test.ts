@@ -4,7 +4,7 @@ import { InPlaceHost } from '#hosts/nodes/in-place-host.ts';
 import { replay } from '#kernel/replay.ts';
 import { parse, print } from '#model/text.ts';
 import plugin from '#protocols/raft/index.ts';
-import { eventually } from '#testing/eventually.ts';
+import { eventually } from '#testing/vitest/eventually.ts';
 import { Lab } from './lab.ts';
 import { keyEvents } from './run/key-events.ts';
 import type { OpenHost } from './run/run.ts';

@@ -1,8 +1,8 @@
 /** Compares the pickers and the parsers with measurements of real nginx and HAProxy. */
 import { describe, expect, test } from 'vitest';
-import { configOfRow, outcomes, playSteps } from '#testing/balancer-picks.ts';
-import { measuredRows } from '#testing/balancer-rows.ts';
-import { vectors, VECTORS_ABSENT } from '#testing/vectors.ts';
+import { configOfRow, outcomes, playSteps } from '#testing/real-systems/balancer-picks.ts';
+import { measuredRows } from '#testing/real-systems/balancer-rows.ts';
+import { vectors, VECTORS_ABSENT } from '#testing/real-systems/vectors.ts';
 import { firstPicks } from './config/first-picks.ts';
 import { ConfigError } from './config/parsed.ts';
 import { readConfig } from './config/read.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { chosenSettings } from '#app/share/scenario.ts';
-import { configOfRow } from '#testing/balancer-picks.ts';
-import { measuredRows, sampleConfig } from '#testing/balancer-rows.ts';
+import { configOfRow } from '#testing/real-systems/balancer-picks.ts';
+import { measuredRows, sampleConfig } from '#testing/real-systems/balancer-rows.ts';
 import { readConfig } from './config/read.ts';
 import { defaultPool, defaultServer } from './pool.ts';
 import { balancerSettings, POOL_SETTINGS, poolOf, serverIds, settingsOf } from './settings.ts';

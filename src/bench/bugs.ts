@@ -2,7 +2,7 @@
 import { FIXED_LANGUAGE } from '#model/language.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { plugins } from '#protocols/index.ts';
-import { PLANTED_BUGS } from '#testing/planted-bugs.ts';
+import { PLANTED_BUGS } from '#testing/checkers/planted-bugs.ts';
 import { figure, type Result } from './figures.ts';
 import { findBug } from './find-bug.ts';
 import { HELD_OUT, KNOWN_BUGS } from './known-bugs.ts';

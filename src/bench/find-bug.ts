@@ -8,7 +8,7 @@ import { permittedScript } from '#kernel/schedule.ts';
 import { withUncorrected } from '#model/corrections.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { RandomTests } from '#model/random-test.ts';
-import { PLANTED_BUGS } from '#testing/planted-bugs.ts';
+import { PLANTED_BUGS } from '#testing/checkers/planted-bugs.ts';
 
 export interface BugSearch {
   readonly found: FoundViolation | null;

@@ -6,9 +6,9 @@ import { readHistory } from '#checks/histories/read.ts';
 import { check } from '#checks/linearizability/check.ts';
 import type { Model } from '#checks/linearizability/model.ts';
 import { modelNamed } from '#checks/linearizability/models/models.ts';
-import { simulateHistory } from '#checks/linearizability/simulated.ts';
+import { simulateHistory } from '#testing/histories/simulated-history.ts';
 import { checkingTransactions } from '#checks/transactions/check.ts';
-import { simulatedTransactions } from '#checks/transactions/simulated.ts';
+import { simulatedTransactions } from '#testing/histories/simulated-transactions.ts';
 import { WORKLOADS, type Workload } from '#checks/transactions/workload.ts';
 import { figure, median, timing, type Figure } from './figures.ts';
 

@@ -6,7 +6,7 @@ import { gzipSync } from 'node:zlib';
 import { chromium, type Browser } from 'playwright';
 import { addressOf, filesIn, listen } from '#cli/site.ts';
 import { browserArguments, ensureBrowser } from '#setup/browser.mjs';
-import { linkTo } from '#testing/run-links.ts';
+import { linkTo } from '#testing/app/run-links.ts';
 import { medianOf, timing, type Result } from './figures.ts';
 
 interface Connection {

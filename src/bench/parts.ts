@@ -1,5 +1,5 @@
 /** The table of benchmarks. To add one, write a module that exports `full` and `summary`, and list it here. */
-import { PLANTED_BUGS } from '#testing/planted-bugs.ts';
+import { PLANTED_BUGS } from '#testing/checkers/planted-bugs.ts';
 import type { Result } from './figures.ts';
 import { CASES } from './growth/cases.ts';
 import { KNOWN_BUGS } from './known-bugs.ts';

@@ -3,7 +3,7 @@ import { verify } from '#checks/verify/verify.ts';
 import { openOwnPlugin } from '#hosts/own/load.ts';
 import { trackTests } from '#hosts/own/track.ts';
 import { FIXED_LANGUAGE } from '#model/language.ts';
-import { KNOWN_MISTAKES, UNFORESEEN_MISTAKES, type Mistake } from '#testing/raft-mistakes.ts';
+import { KNOWN_MISTAKES, UNFORESEEN_MISTAKES, type Mistake } from '#testing/own-protocols/raft-mistakes.ts';
 import { medianOf, timing, type Result } from './figures.ts';
 
 export function full(): Promise<readonly Result[]> {

@@ -5,7 +5,7 @@ import { clockScheduler } from '#kernel/schedule.ts';
 import { plugins } from '#protocols/index.ts';
 import type { World } from '#model/world.ts';
 import { expect, test } from 'vitest';
-import { sample } from '#testing/sample.ts';
+import { sample } from '#testing/vitest/sample.ts';
 
 test('properties report nothing at the moments for which they are skipped', { tags: 'slow' }, async () => {
   const spared: { [news in ChangeKind]: number } = { facts: 0, disks: 0, states: 0, moments: 0 };

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { Effect } from '#model/protocol.ts';
 import { initialMoment } from '#kernel/kernel.ts';
 import { initialWorld } from '#kernel/initial-world.ts';
-import { toy, toyScenario } from '#testing/toy.ts';
+import { toy, toyScenario } from '#testing/toy-protocols/toy.ts';
 import { NO_COSTS, addCosts } from './tally.ts';
 
 const blank = initialMoment(initialWorld(toy, toyScenario()));

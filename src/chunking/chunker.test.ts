@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { vectors, VECTORS_ABSENT } from '#testing/vectors.ts';
+import { vectors, VECTORS_ABSENT } from '#testing/real-systems/vectors.ts';
 import { concatenate } from './bytes.ts';
 import { Chunker, chunkingOf, splitIntoChunks, type Chunking } from './chunker.ts';
 import type { CdcSizes } from './fastcdc.ts';

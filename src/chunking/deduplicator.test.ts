@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { vectors, VECTORS_ABSENT } from '#testing/vectors.ts';
+import { vectors, VECTORS_ABSENT } from '#testing/real-systems/vectors.ts';
 import { concatenate } from './bytes.ts';
 import { chunkingOf, type Chunking } from './chunker.ts';
 import { Deduplicator } from './deduplicator.ts';

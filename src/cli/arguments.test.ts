@@ -1,7 +1,7 @@
 /** Tests which command lines are accepted, and the error messages for those that are not. */
 import { expect, test } from 'vitest';
 import { plugins } from '#protocols/index.ts';
-import { commandLine } from '#testing/command-line.ts';
+import { commandLine } from '#testing/command-line/command-line.ts';
 
 const OTHERS = {
   'plan.txt': '# faults\n\n1s crash leader\n',

@@ -4,7 +4,7 @@ import { findUnworkableSettings } from '#app/play/diagnosis/unworkable-settings.
 import { NEWEST_FORMAT } from '#app/share/format.ts';
 import { replay } from '#library/index.ts';
 import { plugins } from '#protocols/index.ts';
-import { commandLine } from '#testing/command-line.ts';
+import { commandLine } from '#testing/command-line/command-line.ts';
 import { savedIn } from '#testing/saved-runs/saved.ts';
 
 const LAB_BUG = 'a bug in an earlier version of the lab';

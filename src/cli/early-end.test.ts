@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { measure, run } from '#library/index.ts';
 import { plugins } from '#protocols/index.ts';
-import { commandLine } from '#testing/command-line.ts';
+import { commandLine } from '#testing/command-line/command-line.ts';
 
 const lab = (line: string | readonly string[]) => commandLine(line, { plugins });
 const json = async (line: string) => JSON.parse((await lab(`${line} --json`)).out);

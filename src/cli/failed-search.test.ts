@@ -12,8 +12,8 @@ import { fuzzProtocol } from '#library/fuzz.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Property } from '#model/property.ts';
 import paxos from '#protocols/paxos/index.ts';
-import { commandLine } from '#testing/command-line.ts';
-import { withThrowingCheck } from '#testing/planted-bug.ts';
+import { commandLine } from '#testing/command-line/command-line.ts';
+import { withThrowingCheck } from '#testing/checkers/planted-bug.ts';
 import { exploreDocument } from './commands/explore/explore-document.ts';
 
 const throwing: Property = {

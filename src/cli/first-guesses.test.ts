@@ -5,8 +5,8 @@
 import { expect, test } from 'vitest';
 import { NEWEST_FORMAT } from '#app/share/format.ts';
 import { plugins as all } from '#protocols/index.ts';
-import { commandLine } from '#testing/command-line.ts';
-import { sample } from '#testing/sample.ts';
+import { commandLine } from '#testing/command-line/command-line.ts';
+import { sample } from '#testing/vitest/sample.ts';
 import { readList } from './commands/grade/list.ts';
 import { allCommands } from './lab.ts';
 import { cli } from './strings/strings.ts';

@@ -8,8 +8,8 @@ import { handoutInLink } from '#app/share/handout-link.ts';
 import { printRemark } from '#app/share/remark-lines.ts';
 import { ask, replay, rounds, run } from '#library/index.ts';
 import { plugins } from '#protocols/index.ts';
-import { commandLine } from '#testing/command-line.ts';
-import { DISARMED_TEXT, HOSTILE_TEXT, TWO_RUNS } from '#testing/handouts.ts';
+import { commandLine } from '#testing/command-line/command-line.ts';
+import { DISARMED_TEXT, HOSTILE_TEXT, TWO_RUNS } from '#testing/app/handouts.ts';
 import type { RunDocument } from './documents.ts';
 
 /** A run in which both sides of a split can commit. */

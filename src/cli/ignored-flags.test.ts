@@ -5,7 +5,7 @@
  */
 import { expect, test } from 'vitest';
 import { plugins } from '#protocols/index.ts';
-import { commandLine, splitArguments } from '#testing/command-line.ts';
+import { commandLine, splitArguments } from '#testing/command-line/command-line.ts';
 import { defineCommand, type Context } from './command.ts';
 import { splitArgs } from './commands/attach/flags.ts';
 import { ignoredBySetup } from './commands/attach/ignored.ts';

@@ -14,8 +14,8 @@ import { explain } from '#app/share/strings/strings.ts';
 import { playRun } from '#library/run.ts';
 import { printPlan } from '#model/text.ts';
 import { plugins } from '#protocols/index.ts';
-import { commandLine } from '#testing/command-line.ts';
-import { mutatedJson, mutatedText } from '#testing/mutations.ts';
+import { commandLine } from '#testing/command-line/command-line.ts';
+import { mutatedJson, mutatedText } from '#testing/generators/mutations.ts';
 import { readList } from './commands/grade/list.ts';
 import { FILE } from './topics.ts';
 

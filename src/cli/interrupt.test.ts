@@ -8,9 +8,9 @@ import { text } from 'node:stream/consumers';
 import { expect, test } from 'vitest';
 import { plugins } from '#protocols/index.ts';
 import paxos from '#protocols/paxos/index.ts';
-import { commandLine } from '#testing/command-line.ts';
-import { LAB } from '#testing/lab-program.ts';
-import { withThrowingCheck } from '#testing/planted-bug.ts';
+import { commandLine } from '#testing/command-line/command-line.ts';
+import { LAB } from '#testing/command-line/lab-program.ts';
+import { withThrowingCheck } from '#testing/checkers/planted-bug.ts';
 
 /** Presses Ctrl-C soon after the search has started. */
 const PRESS = `data:text/javascript,process.on('newListener', (name) => name === 'SIGINT' && setTimeout(() => process.kill(process.pid, name), 500))`;

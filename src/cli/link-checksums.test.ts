@@ -7,7 +7,7 @@ import { decodeLink } from '#app/share/codec.ts';
 import { replayWithMoments } from '#app/share/replaying.ts';
 import { link, run } from '#library/index.ts';
 import { plugins } from '#protocols/index.ts';
-import { commandLine } from '#testing/command-line.ts';
+import { commandLine } from '#testing/command-line/command-line.ts';
 
 async function expectChecksum(text: string): Promise<void> {
   const { plugin, shared } = await decodeLink(plugins, /#s=[^"\s]+/.exec(text)![0]);

@@ -1,8 +1,8 @@
 /** Tests how commands read damaged links, and the address of those that they print. */
 import { describe, expect, test } from 'vitest';
 import { plugins } from '#protocols/index.ts';
-import { commandLine } from '#testing/command-line.ts';
-import { DAMAGE, wrap } from '#testing/damaged-links.ts';
+import { commandLine } from '#testing/command-line/command-line.ts';
+import { DAMAGE, wrap } from '#testing/generators/damaged-links.ts';
 import { readList } from './commands/grade/list.ts';
 
 const SITE = 'https://lab.example/lab/';

@@ -13,9 +13,9 @@ import { completeSettings } from '#kernel/initial-world.ts';
 import { CATEGORY } from '#model/choice.ts';
 import { isHeldRequest } from '#model/detours.ts';
 import { parsePlan } from '#model/text.ts';
-import { BUILT_LAB, LAB, LAB_FROM_SOURCES } from '#testing/lab-program.ts';
-import { sample } from '#testing/sample.ts';
-import { sweep } from '#testing/sweep.ts';
+import { BUILT_LAB, LAB, LAB_FROM_SOURCES } from '#testing/command-line/lab-program.ts';
+import { sample } from '#testing/vitest/sample.ts';
+import { sweep } from '#testing/vitest/sweep.ts';
 import type { RunDocument } from './documents.ts';
 import { FILE, PLAN } from './topics.ts';
 

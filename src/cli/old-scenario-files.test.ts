@@ -8,7 +8,7 @@ import { readFile } from '#app/share/file.ts';
 import { NEWEST_FORMAT } from '#app/share/format.ts';
 import { printPlan } from '#model/text.ts';
 import { plugins } from '#protocols/index.ts';
-import { commandLine } from '#testing/command-line.ts';
+import { commandLine } from '#testing/command-line/command-line.ts';
 
 const CHANGED = 'now runs differently';
 

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { plugins } from '#protocols/index.ts';
-import { commandLine } from '#testing/command-line.ts';
+import { commandLine } from '#testing/command-line/command-line.ts';
 import { runInShell } from '#testing/saved-runs/shell.ts';
-import { sweep } from '#testing/sweep.ts';
+import { sweep } from '#testing/vitest/sweep.ts';
 
 const scenario = (fields: object) => JSON.stringify({ consensusLab: 14, protocol: 'raft', ...fields });
 

@@ -6,7 +6,7 @@
 import { expect, test } from 'vitest';
 import { run } from '#library/index.ts';
 import { plugins } from '#protocols/index.ts';
-import { commandLine } from '#testing/command-line.ts';
+import { commandLine } from '#testing/command-line/command-line.ts';
 import { decodeLink } from '#app/share/codec.ts';
 import { NEWEST_FORMAT } from '#app/share/format.ts';
 import { replay } from '#kernel/replay.ts';

@@ -4,7 +4,7 @@ import { NEWEST_FORMAT } from '#app/share/format.ts';
 import type { AskResult } from '#library/ask-types.ts';
 import { ask } from '#library/index.ts';
 import { plugins } from '#protocols/index.ts';
-import { commandLine } from '#testing/command-line.ts';
+import { commandLine } from '#testing/command-line/command-line.ts';
 import { scenarioOf } from '#testing/origin/states.ts';
 
 const fileOf = (logs: string, more = {}): string =>

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { plugins } from '#protocols/index.ts';
 import { UNMODELLED } from '#protocols/recovery/node/settings.ts';
-import { commandLine } from '#testing/command-line.ts';
+import { commandLine } from '#testing/command-line/command-line.ts';
 
 function run(subject: string, set: readonly string[], plan = '', ...flags: readonly string[]) {
   const words = ['run', subject, ...set.flatMap((option) => ['--set', option]), '--plan', 'plan.txt', ...flags];

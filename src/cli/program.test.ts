@@ -7,7 +7,7 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { LAB } from '#testing/lab-program.ts';
+import { LAB } from '#testing/command-line/lab-program.ts';
 
 /** In the script, `lab` is the program. */
 function inShell(script: string) {

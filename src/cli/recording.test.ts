@@ -13,7 +13,7 @@ import { parse } from '#model/text.ts';
 import type { Scripted, Trace } from '#model/trace.ts';
 import { plugins } from '#protocols/index.ts';
 import raft from '#protocols/raft/index.ts';
-import { commandLine } from '#testing/command-line.ts';
+import { commandLine } from '#testing/command-line/command-line.ts';
 
 /** Records the actions at these times, and ends some events after the last one. */
 function record(plugin: ProtocolPlugin, parts: ScenarioParts, actions: readonly [number, string][]): Shared {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { plugins } from '#protocols/index.ts';
-import { commandLine } from '#testing/command-line.ts';
+import { commandLine } from '#testing/command-line/command-line.ts';
 
 test('run, replay and ask name a rule that is off', async () => {
   const surroundings = { plugins, files: {} };

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { textNumber } from '#model/setting-value.ts';
 import { plugins } from '#protocols/index.ts';
-import { commandLine } from '#testing/command-line.ts';
+import { commandLine } from '#testing/command-line/command-line.ts';
 
 test('every time or large number that a description quotes is accepted', async () => {
   const refused = (await Promise.all(plugins.map(({ load }) => load()))).flatMap(({ protocol, strings }) =>

@@ -8,8 +8,8 @@ import type { RunOptions } from '#library/types.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Scenario } from '#model/trace.ts';
 import { plugins } from '#protocols/index.ts';
-import { commandLine } from '#testing/command-line.ts';
-import { playedBranch } from '#testing/played-branch.ts';
+import { commandLine } from '#testing/command-line/command-line.ts';
+import { playedBranch } from '#testing/runs/played-branch.ts';
 
 const twoPhase: ProtocolPlugin = await plugins.find(({ name }) => name === 'two-phase')!.load();
 

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { NEWEST_FORMAT } from '#app/share/format.ts';
 import { plugins } from '#protocols/index.ts';
-import { commandLine } from '#testing/command-line.ts';
+import { commandLine } from '#testing/command-line/command-line.ts';
 import { FILE } from './topics.ts';
 
 const logs = (...all: unknown[][]) => Object.fromEntries(all.map((log, at) => [`n${at + 1}`, { log }]));

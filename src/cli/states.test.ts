@@ -1,7 +1,7 @@
 /** A property that fails without being guaranteed is reported by every command, and leaves the exit code at 0. */
 import { expect, test } from 'vitest';
 import { plugins } from '#protocols/index.ts';
-import { commandLine } from '#testing/command-line.ts';
+import { commandLine } from '#testing/command-line/command-line.ts';
 import { fuzz, run } from '#library/index.ts';
 
 const call = (line: string, files: { [path: string]: string } = {}) => commandLine(line, { plugins, files });

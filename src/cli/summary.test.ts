@@ -1,8 +1,8 @@
 /** @module-tag slow */
 import { describe, expect, test } from 'vitest';
 import { plugins } from '#protocols/index.ts';
-import { commandLine } from '#testing/command-line.ts';
-import { sample } from '#testing/sample.ts';
+import { commandLine } from '#testing/command-line/command-line.ts';
+import { sample } from '#testing/vitest/sample.ts';
 
 const MAX_LINE_LENGTH = 400;
 

@@ -10,7 +10,7 @@ import { assemble } from '#app/share/scenario.ts';
 import { initialWorld } from '#kernel/initial-world.ts';
 import { linkOf, linkOfFinding, playRun, replayRun, savedRun } from '#library/run.ts';
 import { plugins } from '#protocols/index.ts';
-import { commandLine } from '#testing/command-line.ts';
+import { commandLine } from '#testing/command-line/command-line.ts';
 
 async function run(line: string) {
   const { out, err } = await commandLine(`run ${line} --rounds --json`, { plugins });

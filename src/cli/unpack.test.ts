@@ -5,8 +5,8 @@ import { describe, expect, test } from 'vitest';
 import { readUnpacked } from '#app/site/files/compression.ts';
 import { textOfFile } from '#app/site/files/file-text.ts';
 import { collectLogs } from '#app/site/files/log-files.ts';
-import { serial } from '#testing/histories.ts';
-import { LAB } from '#testing/lab-program.ts';
+import { serial } from '#testing/histories/histories.ts';
+import { LAB } from '#testing/command-line/lab-program.ts';
 import { textOf } from './file-text.ts';
 import { unpack } from './unpack.ts';
 

@@ -7,9 +7,9 @@ import { EXAMPLE_IDS, exampleSource } from '#hosts/own/examples.ts';
 import { loadOwnPlugin, loadOwnTests } from '#hosts/own/load.ts';
 import { FAULTS, SEARCHES, type OwnPlugin, type TestFailure } from '#model/own-tests.ts';
 import { root } from '#setup/dependencies.mjs';
-import { copiesFile, storeFile } from '#testing/own-files.ts';
-import { runsAllCases } from '#testing/sample.ts';
-import { WRONG_FILES } from '#testing/textbook-mistakes.ts';
+import { copiesFile, storeFile } from '#testing/own-protocols/own-files.ts';
+import { runsAllCases } from '#testing/vitest/sample.ts';
+import { WRONG_FILES } from '#testing/own-protocols/textbook-mistakes.ts';
 import { written } from './written.ts';
 
 const page = written.find(({ path }) => path === 'docs/own-protocol.md')!.text;

@@ -13,7 +13,7 @@ import type { LiveRun } from '#cli/commands/attach/live/live-run.ts';
 import * as clients from '#cli/commands/attach/workloads/clients.ts';
 import { lab } from '#cli/lab.ts';
 import { root } from '#setup/dependencies.mjs';
-import { sample } from '#testing/sample.ts';
+import { sample } from '#testing/vitest/sample.ts';
 
 const LANGUAGES = [
   { name: 'python', file: 'server.py', tool: ['python3', '--version'], program: ['python3', 'server.py'] },

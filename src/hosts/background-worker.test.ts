@@ -30,7 +30,7 @@ function hire(spawn: () => WorkerLike) {
   return { worker, heard, failures, news };
 }
 
-const echo = () => workerThread('testing/echo.worker.ts');
+const echo = () => workerThread('testing/workers/echo.worker.ts');
 
 afterEach(() => workers.splice(0).forEach((worker) => worker.stop()));
 
@@ -73,7 +73,7 @@ test('a worker that cannot be started fails asynchronously', async () => {
 });
 
 test('a worker with a missing file fails with a message', { tags: 'slow' }, async () => {
-  const { failures, news } = hire(() => workerThread('testing/absent.worker.ts'));
+  const { failures, news } = hire(() => workerThread('testing/workers/absent.worker.ts'));
   await news();
   expect(failures[0]).toMatch(/^a worker failed: .*absent\.worker/);
 });

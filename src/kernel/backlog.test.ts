@@ -1,10 +1,10 @@
-import { sweep } from '#testing/sweep.ts';
+import { sweep } from '#testing/vitest/sweep.ts';
 import { expect, test } from 'vitest';
 import type { Protocol } from '#model/protocol.ts';
 import { parse, parsePlan } from '#model/text.ts';
 import { DEFAULT_NETWORK, type Scenario } from '#model/trace.ts';
 import type { Moment, World } from '#model/world.ts';
-import { toy, toyScenario } from '#testing/toy.ts';
+import { toy, toyScenario } from '#testing/toy-protocols/toy.ts';
 import { backlogOf, movingPackets } from './backlog.ts';
 import { apply } from './kernel.ts';
 import { checksum, play } from './replay.ts';

@@ -3,7 +3,7 @@ import type { Choice } from '#model/choice.ts';
 import { parse, parsePlan, print } from '#model/text.ts';
 import { explainRefusal } from '#model/strings/strings.ts';
 import { LIMITS, type Moment, type World } from '#model/world.ts';
-import { toy, toyScenario, type ToyDisk, type ToyMessage, type ToyState } from '#testing/toy.ts';
+import { toy, toyScenario, type ToyDisk, type ToyMessage, type ToyState } from '#testing/toy-protocols/toy.ts';
 import { clockReading } from './clock.ts';
 import { initialWorld } from './initial-world.ts';
 import { apply } from './kernel.ts';

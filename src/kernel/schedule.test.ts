@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { parse, print } from '#model/text.ts';
-import { toy, toyScenario } from '#testing/toy.ts';
+import { toy, toyScenario } from '#testing/toy-protocols/toy.ts';
 import { play } from './replay.ts';
 import { scriptScheduler, clockScheduler, type Scheduler } from './schedule.ts';
 

@@ -11,7 +11,7 @@ import { plugins } from '#protocols/index.ts';
 import raft from '#protocols/raft/index.ts';
 import ring from '#protocols/ring/index.ts';
 import sharded from '#protocols/sharded/index.ts';
-import { commandLine } from '#testing/command-line.ts';
+import { commandLine } from '#testing/command-line/command-line.ts';
 import { BadInput } from './bad-input.ts';
 import { playRun, scenarioOf } from './run.ts';
 import type { RunOptions } from './types.ts';

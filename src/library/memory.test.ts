@@ -3,8 +3,8 @@ import v8 from 'node:v8';
 import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { setMemoryGuard } from '#base/memory-guard.ts';
 import { plugins } from '#protocols/index.ts';
-import { commandLine } from '#testing/command-line.ts';
-import { serial } from '#testing/histories.ts';
+import { commandLine } from '#testing/command-line/command-line.ts';
+import { serial } from '#testing/histories/histories.ts';
 import { BadInput, judge, rounds, run } from './index.ts';
 import { requireMemory } from './memory.ts';
 

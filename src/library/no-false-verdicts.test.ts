@@ -14,9 +14,9 @@ import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { PropertyState } from '#model/property.ts';
 import { plugins } from '#protocols/index.ts';
 import type { LockObserved } from '#protocols/shared/locks/verify/observed.ts';
-import { hiddenHarms } from '#testing/hidden-harms.ts';
-import { playedBranch } from '#testing/played-branch.ts';
-import { sample } from '#testing/sample.ts';
+import { hiddenHarms } from '#testing/narration/hidden-harms.ts';
+import { playedBranch } from '#testing/runs/played-branch.ts';
+import { sample } from '#testing/vitest/sample.ts';
 import { RunRecord } from './record.ts';
 
 const FAILED: readonly PropertyState[] = ['violated', 'failed-not-guaranteed'];

@@ -3,7 +3,7 @@
  * @module-tag slow
  */
 import { expect, test } from 'vitest';
-import { ownFile } from '#testing/own-files.ts';
+import { ownFile } from '#testing/own-protocols/own-files.ts';
 import { explore, fuzz, loadProtocol, run, verify } from './index.ts';
 
 const numbered = (fifo: boolean): string =>

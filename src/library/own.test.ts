@@ -1,6 +1,6 @@
 /** @module-tag slow */
 import { expect, test } from 'vitest';
-import { copiesFile, ownFile, STALE_READ, storeFile } from '#testing/own-files.ts';
+import { copiesFile, ownFile, STALE_READ, storeFile } from '#testing/own-protocols/own-files.ts';
 import { BadInput, fuzz, link, loadProtocol, replay, run, shrink, verify } from './index.ts';
 
 test('a loaded protocol works in place of a name, and its runs can be shared and shrunk', async () => {

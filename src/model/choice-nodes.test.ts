@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { anyChoice, NODES } from '#testing/any-choice.ts';
+import { anyChoice, NODES } from '#testing/generators/any-choice.ts';
 import { nodesOf, renameNodes } from './choice-nodes.ts';
 import { choiceWithout } from './choice-without.ts';
 import { print } from './text.ts';

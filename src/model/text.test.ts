@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { anyChoice } from '#testing/any-choice.ts';
+import { anyChoice } from '#testing/generators/any-choice.ts';
 import type { Choice } from './choice.ts';
 import { parse, parseMillis, parsePlan, print, printPlan } from './text.ts';
 

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { VECTORS_ABSENT, vectors } from '#testing/vectors.ts';
+import { VECTORS_ABSENT, vectors } from '#testing/real-systems/vectors.ts';
 import { rebalanced } from './balance.ts';
 
 const names = ['g1', 'g2', 'g3', 'g4', 'g5', '__proto__', 'constructor'];

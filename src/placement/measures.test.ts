@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { Rng } from '#base/rng.ts';
-import { VECTORS_ABSENT, vectors } from '#testing/vectors.ts';
+import { VECTORS_ABSENT, vectors } from '#testing/real-systems/vectors.ts';
 import { built } from './build.ts';
 import { betaAtMost, expectedShares, modMoved, ringCv, shareForm } from './closed-forms.ts';
 import { ring } from './schemes/karger.ts';

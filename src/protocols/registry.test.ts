@@ -1,6 +1,6 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { expect, expectTypeOf, test } from 'vitest';
-import { sweep } from '#testing/sweep.ts';
+import { sweep } from '#testing/vitest/sweep.ts';
 import { attachedSource, draftPlugins, plugins } from './index.ts';
 import type { ReleasedName } from './registry.ts';
 

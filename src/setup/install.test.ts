@@ -6,8 +6,8 @@ import { execFileSync } from 'node:child_process';
 import { cpSync, readFileSync, renameSync, rmSync, symlinkSync, truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { createProject, start } from '#testing/fake-project.ts';
-import { sample } from '#testing/sample.ts';
+import { createProject, start } from '#testing/command-line/fake-project.ts';
+import { sample } from '#testing/vitest/sample.ts';
 import { root } from './dependencies.mjs';
 
 const FAKE_NPM = '#!/bin/sh\necho npm "$@" >>calls; rm -rf node_modules; cp -R registry node_modules';

@@ -5,7 +5,7 @@
 import { existsSync, mkdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { createProject, start } from '#testing/fake-project.ts';
+import { createProject, start } from '#testing/command-line/fake-project.ts';
 
 async function builtProject(script = 'build.mjs') {
   const folder = createProject();

@@ -5,7 +5,7 @@
 import { existsSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { createProject, start } from '#testing/fake-project.ts';
+import { createProject, start } from '#testing/command-line/fake-project.ts';
 
 /** Runs a script of this folder, and returns the commands that it gave to Vite. */
 async function run(folder: string, script: string, env = {}) {

@@ -18,7 +18,9 @@ const ALWAYS_QUICK = /saved-runs|compatibility\.test|translations.project\.test/
 /** Helpers that declare slow tests are listed here. @param {Tier} tier @param {string} source of a test file */
 function mayHaveTestsOf(tier, source) {
   if (tier === 'quick') return !/(\/\/|\*)\s*@module-tag\s+slow\b/.test(source);
-  return /@module-tag\s+slow\b|'slow'|#testing\/(sweep|lock-service|rule-proofs)\.ts/.test(source);
+  return /@module-tag\s+slow\b|'slow'|#testing\/(vitest\/sweep|subjects\/lock-service|checkers\/rule-proofs)\.ts/.test(
+    source,
+  );
 }
 
 /** The test files that a tier does not need to import, relative to the root. @param {Tier} tier */

@@ -3,8 +3,8 @@ import { beginScenario } from '#app/play/scenarios/open-scenario.ts';
 import { controllerOf } from '#app/play/stepping/controller.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { ScenarioPreset } from '#model/scenario-preset.ts';
-import { idleLab } from '#testing/idle-lab.ts';
-import { pressOn, stopAfter, stopOfMainEvent } from '#testing/presses.ts';
+import { idleLab } from '#testing/app/idle-lab.ts';
+import { pressOn, stopAfter, stopOfMainEvent } from '#testing/narration/presses.ts';
 
 export const MAX_PRESSES = 100;
 

@@ -1,7 +1,7 @@
 /** Tests lazy loading of plugins, and the error shown when it fails. */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { PluginSource } from '#model/plugin.ts';
-import { gossipPlugin, gossipSource } from '#testing/gossip-plugin.ts';
+import { gossipPlugin, gossipSource } from '#testing/toy-protocols/gossip-plugin.ts';
 import { InPlaceHost } from '#hosts/nodes/in-place-host.ts';
 import { pluginNamed } from './plugins.ts';
 import { openScenario } from '#app/play/scenarios/open-scenario.ts';

@@ -1,7 +1,7 @@
 /** @module-tag slow */
 import { expect, test } from 'vitest';
 import { momentOf } from '#app/state.ts';
-import { openFirstStory } from '#testing/own-requests.ts';
+import { openFirstStory } from '#testing/own-protocols/own-requests.ts';
 import { mainChannelOf } from './channel.ts';
 
 test.each([

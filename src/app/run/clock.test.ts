@@ -15,9 +15,9 @@ import raft from '#protocols/raft/index.ts';
 import ring from '#protocols/ring/index.ts';
 import twoPhase from '#protocols/two-phase/index.ts';
 import zab from '#protocols/zab/index.ts';
-import { FRAME_MS, openStory, playFrames, stubFrames } from '#testing/frames.ts';
-import { goTo, settled } from '#testing/idle-lab.ts';
-import { sample } from '#testing/sample.ts';
+import { FRAME_MS, openStory, playFrames, stubFrames } from '#testing/app/frames.ts';
+import { goTo, settled } from '#testing/app/idle-lab.ts';
+import { sample } from '#testing/vitest/sample.ts';
 
 beforeEach(stubFrames);
 afterEach(() => void vi.unstubAllGlobals());

@@ -7,8 +7,8 @@ import primaryBackup from '#protocols/primary-backup/index.ts';
 import raft from '#protocols/raft/index.ts';
 import ring from '#protocols/ring/index.ts';
 import zab from '#protocols/zab/index.ts';
-import { scenarioBranch } from '#testing/scenario-branch.ts';
-import { sweep } from '#testing/sweep.ts';
+import { scenarioBranch } from '#testing/runs/scenario-branch.ts';
+import { sweep } from '#testing/vitest/sweep.ts';
 import { pendingSyncsIn } from './disk-syncs.ts';
 
 const withDisks: [string, ProtocolPlugin][] = Object.entries({ raft, zab, primaryBackup });

@@ -6,8 +6,8 @@ import { plugins } from '#protocols/index.ts';
 import multiPaxos from '#protocols/multi-paxos/index.ts';
 import paxos from '#protocols/paxos/index.ts';
 import raft from '#protocols/raft/index.ts';
-import { scenarioBranch } from '#testing/scenario-branch.ts';
-import { sweep } from '#testing/sweep.ts';
+import { scenarioBranch } from '#testing/runs/scenario-branch.ts';
+import { sweep } from '#testing/vitest/sweep.ts';
 import type { Branch } from './branch.ts';
 import { keyEvents } from './key-events.ts';
 

@@ -7,8 +7,8 @@ import { addLanguage } from '#model/language.ts';
 import { sentenceIn, type Sentence } from '#model/sentence.ts';
 import { parse } from '#model/text.ts';
 import raft from '#protocols/raft/index.ts';
-import { MARKED, markedTranslation } from '#testing/pseudo-language.ts';
-import { scenarioBranch } from '#testing/scenario-branch.ts';
+import { MARKED, markedTranslation } from '#testing/languages/pseudo-language.ts';
+import { scenarioBranch } from '#testing/runs/scenario-branch.ts';
 import { Nodes } from './nodes.ts';
 import { Run } from './run.ts';
 

@@ -6,8 +6,8 @@ import { openAtEnd } from '#app/tool-pages/explore/watch.ts';
 import { traceUntil } from '#model/trace.ts';
 import { plugins } from '#protocols/index.ts';
 import zookeeperLock from '#protocols/zookeeper-lock/index.ts';
-import { gossipPlugin } from '#testing/gossip-plugin.ts';
-import { idleLab } from '#testing/idle-lab.ts';
+import { gossipPlugin } from '#testing/toy-protocols/gossip-plugin.ts';
+import { idleLab } from '#testing/app/idle-lab.ts';
 
 test('a run’s provenance lasts until its scenario changes, and Undo brings it back', async () => {
   const { scenario } = assemble(gossipPlugin, {});

@@ -3,7 +3,7 @@ import { EMPTY_TABLE, withValue } from '#base/key-table.ts';
 import { initialWorld } from '#kernel/initial-world.ts';
 import { initialMoment } from '#kernel/kernel.ts';
 import type { Moment } from '#model/world.ts';
-import { toy, toyScenario } from '#testing/toy.ts';
+import { toy, toyScenario } from '#testing/toy-protocols/toy.ts';
 import { countSentBytes } from './sent-bytes.ts';
 
 const start = initialMoment(initialWorld(toy, toyScenario()));

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { createStore } from 'zustand/vanilla';
-import { stubStorage } from '#testing/browser-storage.ts';
+import { stubStorage } from '#testing/app/browser-storage.ts';
 import { Drafts } from './drafts.ts';
 
 let browser: ReturnType<typeof stubStorage>;

@@ -5,7 +5,7 @@ import type { Host } from '#hosts/nodes/host.ts';
 import { InPlaceHost } from '#hosts/nodes/in-place-host.ts';
 import plugin from '#protocols/raft/index.ts';
 import { Lab } from '#app/lab.ts';
-import { eventually } from '#testing/eventually.ts';
+import { eventually } from '#testing/vitest/eventually.ts';
 import { playback } from './playback.ts';
 import type { PlaybackMode } from '#app/state.ts';
 import type { Outcome } from '#app/run/advance.ts';

@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { stubStorage } from '#testing/browser-storage.ts';
+import { stubStorage } from '#testing/app/browser-storage.ts';
 import { keepPreferences, storedPreferences } from './preferences.ts';
 import { Screen } from './screen.ts';
 

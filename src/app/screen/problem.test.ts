@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import raft from '#protocols/raft/index.ts';
-import { idleLab } from '#testing/idle-lab.ts';
+import { idleLab } from '#testing/app/idle-lab.ts';
 
 const FAILED_IMPORT = 'Failed to fetch dynamically imported module';
 

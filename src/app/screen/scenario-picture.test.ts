@@ -11,9 +11,9 @@ import { summarise } from '#app/site/web-page/summary.ts';
 import { plugins } from '#protocols/index.ts';
 import threePhase from '#protocols/three-phase/index.ts';
 import twoPhase from '#protocols/two-phase/index.ts';
-import { goTo, idleLab, settled } from '#testing/idle-lab.ts';
-import { playedBranch } from '#testing/played-branch.ts';
-import { presetOf } from '#testing/scenario-run.ts';
+import { goTo, idleLab, settled } from '#testing/app/idle-lab.ts';
+import { playedBranch } from '#testing/runs/played-branch.ts';
+import { presetOf } from '#testing/runs/scenario-run.ts';
 import { panelIdsIn, scenarioPictureOf } from './scenario-picture.ts';
 
 const PICTURE = 'panels.logs.costs';

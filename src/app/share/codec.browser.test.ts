@@ -1,8 +1,8 @@
 /** Tests links in a real browser, whose streams fail differently from Node's. */
 import { expect, test } from 'vitest';
 import { completeSettings } from '#kernel/initial-world.ts';
-import { gossipScenario } from '#testing/gossip.ts';
-import { gossipPlugin, gossipSource } from '#testing/gossip-plugin.ts';
+import { gossipScenario } from '#testing/toy-protocols/gossip.ts';
+import { gossipPlugin, gossipSource } from '#testing/toy-protocols/gossip-plugin.ts';
 import { toBase64url } from './base64url.ts';
 import { decodeLink, encodeLink } from './codec.ts';
 import { deflated } from './deflate.ts';

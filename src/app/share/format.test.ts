@@ -1,8 +1,8 @@
 /** A fix is a rule or setting added in a later format. New runs have it, and saved runs replay without it. */
 import { describe, expect, test } from 'vitest';
 import type { ProtocolPlugin } from '#model/plugin.ts';
-import { gossipPlugin, gossipSource } from '#testing/gossip-plugin.ts';
-import { runManually, shared } from '#testing/shared-gossip.ts';
+import { gossipPlugin, gossipSource } from '#testing/toy-protocols/gossip-plugin.ts';
+import { runManually, shared } from '#testing/toy-protocols/shared-gossip.ts';
 import { decodeLink, encodeLink } from './codec.ts';
 import { readFile, writeFile } from './file.ts';
 import { asOfFormatOf, NEWEST_FORMAT } from './format.ts';

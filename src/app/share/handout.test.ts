@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { splitInlinePlan, splitPlan } from '#model/split-plan.ts';
 import { printPlan } from '#model/text.ts';
 import { plugins } from '#protocols/index.ts';
-import { DISARMED_TEXT, handoutFrom, HOSTILE_TEXT, outlineOf, TWO_RUNS } from '#testing/handouts.ts';
+import { DISARMED_TEXT, handoutFrom, HOSTILE_TEXT, outlineOf, TWO_RUNS } from '#testing/app/handouts.ts';
 import { decodeLink, packJson } from './codec.ts';
 import { readFile, writeFile } from './file.ts';
 import { fileNameOf, handoutInFile, readHandoutFile, writeHandoutFile } from './handout-file.ts';

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { DAMAGE, wrap } from '#testing/damaged-links.ts';
+import { DAMAGE, wrap } from '#testing/generators/damaged-links.ts';
 import { findUnreadParts } from './link-parts.ts';
 import { findLink, repairLink } from './link-repair.ts';
 

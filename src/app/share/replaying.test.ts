@@ -1,7 +1,7 @@
 /** A shared run is replayed as far as possible, and any divergence is detected. */
 import { expect, test } from 'vitest';
-import { gossipPlugin, gossipSource } from '#testing/gossip-plugin.ts';
-import { runManually, shared } from '#testing/shared-gossip.ts';
+import { gossipPlugin, gossipSource } from '#testing/toy-protocols/gossip-plugin.ts';
+import { runManually, shared } from '#testing/toy-protocols/shared-gossip.ts';
 import { readFile } from './file.ts';
 import { replayWithMoments } from './replaying.ts';
 import type { Shared } from './shared.ts';

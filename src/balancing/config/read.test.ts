@@ -1,8 +1,8 @@
 import fc from 'fast-check';
-import { sweep } from '#testing/sweep.ts';
+import { sweep } from '#testing/vitest/sweep.ts';
 import { describe, expect, test } from 'vitest';
 import { MAX_CONFIG_BYTES } from '#balancing/limits.ts';
-import { measuredRows, sampleConfig } from '#testing/balancer-rows.ts';
+import { measuredRows, sampleConfig } from '#testing/real-systems/balancer-rows.ts';
 import { isBalancerConfig } from './detect.ts';
 import { firstPicks } from './first-picks.ts';
 import { ConfigError } from './parsed.ts';

@@ -1,6 +1,6 @@
 /** Histories of concurrent clients, correct or with one wrong result near the end. */
 import type { Rng } from '#base/rng.ts';
-import { simulateHistory, type RequestedOperation, type Respond } from '#checks/linearizability/simulated.ts';
+import { simulateHistory, type RequestedOperation, type Respond } from '#testing/histories/simulated-history.ts';
 import type { Plain } from '#model/protocol.ts';
 
 export interface Workload {

@@ -16,7 +16,7 @@ export interface Case {
 
 /** Runs a command in this process, with its files in memory. */
 export async function command(line: string, files: Files = {}, expectedCode = 0): Promise<Job> {
-  const { commandLine } = await import('#testing/command-line.ts');
+  const { commandLine } = await import('#testing/command-line/command-line.ts');
   const { plugins } = await import('#protocols/index.ts');
   return async () => {
     const { code, out, err } = await commandLine(line, { plugins, files });

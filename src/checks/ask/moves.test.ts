@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { Team } from '#model/question.ts';
 import { parse, print } from '#model/text.ts';
 import raft from '#protocols/raft/index.ts';
-import { playVariation } from '#testing/golden-runs.ts';
+import { playVariation } from '#testing/runs/golden-runs.ts';
 import { movesIn, requestChoices } from './moves.ts';
 
 /** At 620 ms, c1 is waiting for a write that n3 has appended but not synced. */

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { ToySpace, type Toy } from '#testing/toy-space.ts';
+import { ToySpace, type Toy } from '#testing/toy-protocols/toy-space.ts';
 import { StateGraph } from './graph.ts';
 import { lasso, runWithoutGoal } from './liveness.ts';
 import { stagesOf } from './path.ts';

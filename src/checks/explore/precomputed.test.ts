@@ -1,5 +1,5 @@
 import { expect, test, vi } from 'vitest';
-import { ToySpace } from '#testing/toy-space.ts';
+import { ToySpace } from '#testing/toy-protocols/toy-space.ts';
 import { Precomputed } from './precomputed.ts';
 import { NO_BOUNDS, Search } from './search.ts';
 import { Successors } from './space.ts';

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { ToySpace, type Toy, type ToyEdge } from '#testing/toy-space.ts';
+import { ToySpace, type Toy, type ToyEdge } from '#testing/toy-protocols/toy-space.ts';
 import { ActorSpace } from './actors.ts';
 import { StateCodec } from './state-codec.ts';
 import { drawingOf } from './graph.ts';

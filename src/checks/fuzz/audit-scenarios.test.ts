@@ -5,7 +5,7 @@
 import { expect, test } from 'vitest';
 import { clockScheduler } from '#kernel/schedule.ts';
 import { plugins } from '#protocols/index.ts';
-import { sample } from '#testing/sample.ts';
+import { sample } from '#testing/vitest/sample.ts';
 import { Run } from './run.ts';
 
 const subjects = await Promise.all(plugins.filter(({ family }) => family !== undefined).map(({ load }) => load()));

@@ -7,7 +7,7 @@ import type { Trace } from '#model/trace.ts';
 import fileStore from '#protocols/file-store/index.ts';
 import multiPaxos from '#protocols/multi-paxos/index.ts';
 import rowLock from '#protocols/row-lock/index.ts';
-import { auditPlan, withAuditPlan } from '#testing/audits.ts';
+import { auditPlan, withAuditPlan } from '#testing/checkers/audits.ts';
 import { Run } from './run.ts';
 
 const linesOf = ({ script }: Trace) => script.map(([, , choice]) => print(choice));

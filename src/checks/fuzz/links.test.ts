@@ -10,7 +10,7 @@ import type { RandomTests } from '#model/random-test.ts';
 import type { Scripted, Trace } from '#model/trace.ts';
 import { plugins } from '#protocols/index.ts';
 import { describe, expect, test } from 'vitest';
-import { sample } from '#testing/sample.ts';
+import { sample } from '#testing/vitest/sample.ts';
 import { Fuzzer } from './fuzzer.ts';
 import { randomVariant } from './random-variant.ts';
 import { Shrink } from './shrink.ts';

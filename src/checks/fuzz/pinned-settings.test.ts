@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import type { Scenario } from '#model/trace.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import raft from '#protocols/raft/index.ts';
-import { withStep } from '#testing/audits.ts';
+import { withStep } from '#testing/checkers/audits.ts';
 import { Fuzzer } from './fuzzer.ts';
 
 async function fuzzWith(plugin: ProtocolPlugin, settings: Scenario['config']) {

@@ -4,7 +4,7 @@ import { CATEGORY } from '#model/choice.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { parsePlan } from '#model/text.ts';
 import { plugins } from '#protocols/index.ts';
-import { sweep } from '#testing/sweep.ts';
+import { sweep } from '#testing/vitest/sweep.ts';
 import { Fuzzer } from './fuzzer.ts';
 import { settingsError } from './settings-error.ts';
 import { FAULT_KINDS, shaped, type Shape } from './shape.ts';

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 import { cutAfter, firstBranch, latestAt } from '#app/run/branch.ts';
 import { playOn } from '#app/run/simulate.ts';
-import { playManually } from '#testing/play-manually.ts';
+import { playManually } from '#testing/runs/play-manually.ts';
 import { parsePlan } from '#model/text.ts';
 import { plugins } from '#protocols/index.ts';
 import { servers } from '#protocols/shared/kit/scenarios/scenario-spec.ts';
 import raft from '#protocols/raft/index.ts';
-import { presetOf } from '#testing/scenario-run.ts';
+import { presetOf } from '#testing/runs/scenario-run.ts';
 import { reachedAt, watchGoal } from './evaluate.ts';
 import { goalTest } from './goals.ts';
 import { checkGoal } from './syntax/names.ts';

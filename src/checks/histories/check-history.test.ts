@@ -1,7 +1,7 @@
 /** Small histories from text to verdict: wrong ones must not pass, correct ones must not fail, and unclear ones are refused. */
 import { describe, expect, test } from 'vitest';
 import type { Plain } from '#model/protocol.ts';
-import { assumed, checkText as run, porcupine, serial, suggested } from '#testing/histories.ts';
+import { assumed, checkText as run, porcupine, serial, suggested } from '#testing/histories/histories.ts';
 import { readHistory } from './read.ts';
 
 const transfer = (from: Plain, to: Plain, amount: number): string =>

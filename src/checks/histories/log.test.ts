@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { checkText } from '#testing/histories.ts';
+import { checkText } from '#testing/histories/histories.ts';
 import { isHistory } from './read.ts';
 
 const START = 'INFO [2024-03-01 09:00:00,100] jepsen test runner - jepsen.core Running test:\n{:nodes ["n1"]}\n';

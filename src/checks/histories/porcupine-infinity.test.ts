@@ -1,6 +1,6 @@
 /** Porcupine has no pending operations, so tests give a call that timed out the largest possible return time. */
 import { expect, test } from 'vitest';
-import { checkText } from '#testing/histories.ts';
+import { checkText } from '#testing/histories/histories.ts';
 
 const INFINITY = '9223372036854775807';
 const GET = '{"Op":"get","Key":"k"}';

@@ -1,7 +1,7 @@
 /** The lab reads the common styles of description, and never contradicts the result in a Porcupine page on a guess. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { assumed, checkText, pagePartition, porcupinePage, suggested } from '#testing/histories.ts';
+import { assumed, checkText, pagePartition, porcupinePage, suggested } from '#testing/histories/histories.ts';
 import type { Question } from './question.ts';
 
 const verdictOf = (text: string, question?: Question) => checkText(text, question).checkResult.verdict;

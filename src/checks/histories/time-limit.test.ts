@@ -2,7 +2,7 @@ import { runToEnd } from '#base/run-to-end.ts';
 import { afterEach, expect, test, vi } from 'vitest';
 import { Part } from '#checks/linearizability/part.ts';
 import { Search } from '#checks/linearizability/search.ts';
-import { checkText, serial } from '#testing/histories.ts';
+import { checkText, serial } from '#testing/histories/histories.ts';
 import { answering } from './answer.ts';
 import type { Question } from './question.ts';
 import { readHistory } from './read.ts';

@@ -1,7 +1,7 @@
 /** A history cannot pass while the model leaves out a part of it, and every suggested option does what it says. */
 import { describe, expect, test } from 'vitest';
 import type { Plain } from '#model/protocol.ts';
-import { assumed, checkText, porcupine, serial, suggested } from '#testing/histories.ts';
+import { assumed, checkText, porcupine, serial, suggested } from '#testing/histories/histories.ts';
 import type { Fields } from './event.ts';
 import type { Question } from './question.ts';
 

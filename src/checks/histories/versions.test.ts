@@ -1,7 +1,7 @@
 /** The histories of MIT 6.5840's key-value labs, and those of Jepsen's etcd test. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { assumed, checkText, porcupine, serial, suggested } from '#testing/histories.ts';
+import { assumed, checkText, porcupine, serial, suggested } from '#testing/histories/histories.ts';
 
 const put = (Value: string, Version: number, Err = 'OK') =>
   [

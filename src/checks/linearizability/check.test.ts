@@ -6,7 +6,7 @@ import { spec } from '#protocols/shared/client/node/key-value.ts';
 import { transactionSpec } from '#protocols/shared/transactions/node/operations.ts';
 import { check, checking } from './check.ts';
 import { modelNamed } from './models/models.ts';
-import { simulateHistory } from './simulated.ts';
+import { simulateHistory } from '#testing/histories/simulated-history.ts';
 import { specModel } from './spec-model.ts';
 
 /**

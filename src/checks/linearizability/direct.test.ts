@@ -3,13 +3,13 @@ import { expect, test } from 'vitest';
 import { Rng } from '#base/rng.ts';
 import type { HistoryEvent } from '#checks/histories/event.ts';
 import type { Plain } from '#model/protocol.ts';
-import { SAMPLES } from '#testing/model-samples.ts';
-import { sweep } from '#testing/sweep.ts';
+import { SAMPLES } from '#testing/histories/model-samples.ts';
+import { sweep } from '#testing/vitest/sweep.ts';
 import { check } from './check.ts';
 import type { Model } from './model.ts';
 import { modelNamed } from './models/models.ts';
 import { operationsFor } from './pairing.ts';
-import { simulateHistory, type Simulation } from './simulated.ts';
+import { simulateHistory, type Simulation } from '#testing/histories/simulated-history.ts';
 
 function simulate(name: string, changes: Partial<Simulation>): readonly HistoryEvent[] {
   const { request, object } = SAMPLES[name]!;

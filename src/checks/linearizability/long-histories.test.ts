@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { checkText } from '#testing/histories.ts';
+import { checkText } from '#testing/histories/histories.ts';
 import { readHistory } from '#checks/histories/read.ts';
 import { check } from './check.ts';
 import { modelNamed } from './models/models.ts';

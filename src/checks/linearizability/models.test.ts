@@ -2,14 +2,14 @@ import { expect, test } from 'vitest';
 import { Rng } from '#base/rng.ts';
 import type { HistoryEvent } from '#checks/histories/event.ts';
 import type { Plain } from '#model/protocol.ts';
-import { SAMPLES } from '#testing/model-samples.ts';
-import { sweep } from '#testing/sweep.ts';
+import { SAMPLES } from '#testing/histories/model-samples.ts';
+import { sweep } from '#testing/vitest/sweep.ts';
 import fc from 'fast-check';
 import { check } from './check.ts';
 import type { Model } from './model.ts';
 import { MODELS, modelNamed } from './models/models.ts';
 import { operationsOf, type Operation } from './pairing.ts';
-import { simulateHistory } from './simulated.ts';
+import { simulateHistory } from '#testing/histories/simulated-history.ts';
 
 const history = (
   name: string,

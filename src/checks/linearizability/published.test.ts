@@ -2,7 +2,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { readHistory } from '#checks/histories/read.ts';
-import { checkText } from '#testing/histories.ts';
+import { checkText } from '#testing/histories/histories.ts';
 import { check } from './check.ts';
 import { modelNamed } from './models/models.ts';
 

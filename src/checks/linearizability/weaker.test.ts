@@ -7,7 +7,7 @@ import { CONSISTENCIES } from './result.ts';
 import type { Model } from './model.ts';
 import { modelNamed } from './models/models.ts';
 import { operationsOf, type Operation } from './pairing.ts';
-import { simulateHistory } from './simulated.ts';
+import { simulateHistory } from '#testing/histories/simulated-history.ts';
 import { checkConsistency } from './weaker.ts';
 
 const VECTORS = '../shared/vectors/consistency_histories.tsv';

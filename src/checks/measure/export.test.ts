@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { loadedScenario, loadedServer } from '#testing/loaded-server.ts';
-import { measuredRun } from '#testing/measured-run.ts';
+import { loadedScenario, loadedServer } from '#testing/toy-protocols/loaded-server.ts';
+import { measuredRun } from '#testing/runs/measured-run.ts';
 import { bucketsCsv, csvCell, reportJson, sweepCsv } from './export.ts';
 
 test.each([

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { QueueModel } from '#model/load/load.ts';
-import { loadedScenario, loadedServer } from '#testing/loaded-server.ts';
+import { loadedScenario, loadedServer } from '#testing/toy-protocols/loaded-server.ts';
 import { erlangC, predict, theoryCurve } from './theory.ts';
 
 /** A service time of 1 ms, so that times are in service times. */

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { foreignFormats } from '#app/site/exports/foreign.ts';
 import { fileKindOf } from '#app/site/files/files.ts';
 import { traceStrings } from '#app/tool-pages/traces/strings/en.ts';
-import { mutatedJson, mutatedText } from '#testing/mutations.ts';
+import { mutatedJson, mutatedText } from '#testing/generators/mutations.ts';
 import { readTrace } from './read.ts';
 
 const ITF = {

@@ -1,6 +1,6 @@
 /** Logs as people paste them into notes and issues. */
 import { describe, expect, test } from 'vitest';
-import { loadLogs, readLogs, summarise } from '#testing/server-logs.ts';
+import { loadLogs, readLogs, summarise } from '#testing/real-systems/server-logs.ts';
 import { readTrace } from './read.ts';
 import type { ForeignTrace } from './trace.ts';
 

@@ -1,8 +1,8 @@
 /** Traces of other tools: what is read, in what order, and the messages for invalid files. */
 import { existsSync, readFileSync } from 'node:fs';
-import { sweep } from '#testing/sweep.ts';
+import { sweep } from '#testing/vitest/sweep.ts';
 import { describe, expect, test } from 'vitest';
-import { golden, type Answer } from '#testing/datadriven.ts';
+import { golden, type Answer } from '#testing/vitest/datadriven.ts';
 import { DEFAULT_EXPRESSION, KNOWN_EXPRESSIONS } from './expressions.ts';
 import { traceKind } from './trace-kind.ts';
 import { TRACE_LIMITS } from './limits.ts';

@@ -3,7 +3,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { runToEnd } from '#base/run-to-end.ts';
 import { readHistory } from '#checks/histories/read.ts';
-import { vectors, VECTORS_ABSENT } from '#testing/vectors.ts';
+import { vectors, VECTORS_ABSENT } from '#testing/real-systems/vectors.ts';
 import { checkingTransactions } from './check.ts';
 import { ANOMALIES, ruledOutBy, type ConsistencyModel } from './consistency-models.ts';
 

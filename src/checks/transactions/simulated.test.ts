@@ -8,7 +8,7 @@ import { runToEnd } from '#base/run-to-end.ts';
 import type { HistoryEvent } from '#checks/histories/event.ts';
 import type { Plain } from '#model/protocol.ts';
 import { checkingTransactions } from './check.ts';
-import { simulatedTransactions, type TransactionSimulation } from './simulated.ts';
+import { simulatedTransactions, type TransactionSimulation } from '#testing/histories/simulated-transactions.ts';
 import { WORKLOADS, type Workload } from './workload.ts';
 
 const simulation = fc.record<TransactionSimulation>({

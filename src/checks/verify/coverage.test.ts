@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { TestCoverage } from '#model/own-tests.ts';
-import { nativePlugin } from '#testing/native-plugin.ts';
-import { ownFile, STALE_READ, storeFile } from '#testing/own-files.ts';
+import { nativePlugin } from '#testing/own-protocols/native-plugin.ts';
+import { ownFile, STALE_READ, storeFile } from '#testing/own-protocols/own-files.ts';
 import { describeCoverage, NOT_SEARCHED, sumCoverage, summariseCoverage } from './coverage.ts';
 import { defaultTests, verify } from './verify.ts';
 

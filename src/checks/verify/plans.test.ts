@@ -3,9 +3,9 @@ import { expect, test } from 'vitest';
 import { failureText, warningText } from '#app/plugins/test-failure.ts';
 import { loadOwnPlugin } from '#hosts/own/load.ts';
 import type { OwnPlugin, ScenarioTest, Tests } from '#model/own-tests.ts';
-import { nativePlugin } from '#testing/native-plugin.ts';
-import { ownFile, storeFile } from '#testing/own-files.ts';
-import { sweep } from '#testing/sweep.ts';
+import { nativePlugin } from '#testing/own-protocols/native-plugin.ts';
+import { ownFile, storeFile } from '#testing/own-protocols/own-files.ts';
+import { sweep } from '#testing/vitest/sweep.ts';
 import { verify } from './verify.ts';
 
 const durable = nativePlugin(storeFile());

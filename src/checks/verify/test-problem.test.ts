@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Test } from '#model/own-tests.ts';
-import { nativePlugin } from '#testing/native-plugin.ts';
-import { ownFile, storeFile } from '#testing/own-files.ts';
+import { nativePlugin } from '#testing/own-protocols/native-plugin.ts';
+import { ownFile, storeFile } from '#testing/own-protocols/own-files.ts';
 import { problemText, testProblem } from './test-problem.ts';
 
 const PLUGINS = {

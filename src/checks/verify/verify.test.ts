@@ -5,9 +5,9 @@ import { loadOwnPlugin } from '#hosts/own/load.ts';
 import { verifyInWorker } from '#hosts/own/verifier.ts';
 import { replayRun } from '#library/run.ts';
 import type { Test } from '#model/own-tests.ts';
-import { copiesFile, ownFile, STALE_READ, storeFile } from '#testing/own-files.ts';
-import { withThrowingCheck } from '#testing/planted-bug.ts';
-import { sweep } from '#testing/sweep.ts';
+import { copiesFile, ownFile, STALE_READ, storeFile } from '#testing/own-protocols/own-files.ts';
+import { withThrowingCheck } from '#testing/checkers/planted-bug.ts';
+import { sweep } from '#testing/vitest/sweep.ts';
 import { verify } from './verify.ts';
 
 /** The failure of one test as a sentence, or null. A violation must also be found when its trace is replayed. */

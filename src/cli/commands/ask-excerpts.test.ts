@@ -5,7 +5,7 @@
 import { expect, test } from 'vitest';
 import type { AskAnswer } from '#library/ask-types.ts';
 import { plugins } from '#protocols/index.ts';
-import { commandLine } from '#testing/command-line.ts';
+import { commandLine } from '#testing/command-line/command-line.ts';
 
 const ask = (table: string, words: string) => commandLine(`ask s.txt ${words}`, { plugins, files: { 's.txt': table } });
 

@@ -8,7 +8,7 @@ import { branchToAsk, loadAsker } from '#app/play/ask/answer.ts';
 import * as library from '#library/index.ts';
 import { openTable } from '#library/table-start.ts';
 import { plugins } from '#protocols/index.ts';
-import { commandLine } from '#testing/command-line.ts';
+import { commandLine } from '#testing/command-line/command-line.ts';
 
 const call = (line: string, text = '') => commandLine(line, { plugins, files: { 's.txt': text } });
 const ask = (text: string, questions: string) => call(`ask s.txt ${questions}`, text);

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import type { AskResult } from '#library/ask-types.ts';
 import * as library from '#library/index.ts';
 import { plugins } from '#protocols/index.ts';
-import { commandLine } from '#testing/command-line.ts';
+import { commandLine } from '#testing/command-line/command-line.ts';
 
 /** `source` is the arguments of `run`, or a scenario file. */
 async function ask(source: string | object, questions = '', plan = '') {

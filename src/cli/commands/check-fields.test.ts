@@ -1,8 +1,8 @@
 /** Tests how `check` and `judge()` report fields that the model does not use. */
 import { expect, test } from 'vitest';
 import { judge } from '#library/index.ts';
-import { commandLine } from '#testing/command-line.ts';
-import { porcupine } from '#testing/histories.ts';
+import { commandLine } from '#testing/command-line/command-line.ts';
+import { porcupine } from '#testing/histories/histories.ts';
 
 const TABLES = porcupine([{ Op: 'put', Value: 'a', Table: 'x' }, {}], [{ Op: 'get', Table: 'y' }, { Value: 'a' }]);
 const call = (flags: string) => commandLine(`check history ${flags}`.trim(), { files: { history: TABLES } });

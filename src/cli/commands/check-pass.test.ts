@@ -2,8 +2,8 @@
 import { describe, expect, test } from 'vitest';
 import { judge } from '#library/index.ts';
 import { plugins } from '#protocols/index.ts';
-import { commandLine } from '#testing/command-line.ts';
-import { serial } from '#testing/histories.ts';
+import { commandLine } from '#testing/command-line/command-line.ts';
+import { serial } from '#testing/histories/histories.ts';
 
 const check = (text: string, flags = '') =>
   commandLine(`check history ${flags}`, { plugins, files: { history: text } });

@@ -3,8 +3,8 @@ import { gzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
 import { EXIT } from '#cli/command.ts';
 import { checkText } from '#library/judge.ts';
-import { commandLine } from '#testing/command-line.ts';
-import { pagePartition, porcupinePage } from '#testing/histories.ts';
+import { commandLine } from '#testing/command-line/command-line.ts';
+import { pagePartition, porcupinePage } from '#testing/histories/histories.ts';
 
 const PAGE = porcupinePage(pagePartition(["put('k', 'a')", "append('k', 'b')", "get('k') -> 'ab'"], 1));
 const files = { 'page.html': PAGE };

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { commandLine } from '#testing/command-line.ts';
+import { commandLine } from '#testing/command-line/command-line.ts';
 
 test.each(['causal', 'pram'])('%s consistency of a counter is unknown because of its operations', async (level) => {
   const history = [

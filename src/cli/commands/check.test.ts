@@ -2,8 +2,8 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { plugins } from '#protocols/index.ts';
-import { commandLine } from '#testing/command-line.ts';
-import { gossipSource } from '#testing/gossip-plugin.ts';
+import { commandLine } from '#testing/command-line/command-line.ts';
+import { gossipSource } from '#testing/toy-protocols/gossip-plugin.ts';
 import type { CheckDocument } from './check-report.ts';
 
 const FILES: { [path: string]: string } = {

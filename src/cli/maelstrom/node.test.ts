@@ -9,7 +9,7 @@ import type { Plain } from '#model/protocol.ts';
 import raft from '#protocols/raft/index.ts';
 import zab from '#protocols/zab/index.ts';
 import { NodeProcess } from '#testing/maelstrom/node-process.ts';
-import { LAB } from '#testing/lab-program.ts';
+import { LAB } from '#testing/command-line/lab-program.ts';
 import { storeRequestOf } from './lin-kv.ts';
 import type { Body, Envelope } from './messages.ts';
 import { MaelstromNode, type Settings } from './node.ts';

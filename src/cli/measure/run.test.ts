@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import { BadInput, type Context } from '#cli/command.ts';
 import { parseFlags } from '#cli/flags.ts';
 import { measureProtocol } from '#library/measure.ts';
-import { splitArguments } from '#testing/command-line.ts';
-import { loadedScenario, loadedServer } from '#testing/loaded-server.ts';
+import { splitArguments } from '#testing/command-line/command-line.ts';
+import { loadedScenario, loadedServer } from '#testing/toy-protocols/loaded-server.ts';
 import { hasLoadOptions, MEASURE_FLAGS } from './flags.ts';
 import { runMeasurement, type Subject } from './run.ts';
 

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { encodeLink } from '#app/share/codec.ts';
 import { readFile } from '#app/share/file.ts';
 import store from '#protocols/store/index.ts';
-import { commandLine } from '#testing/command-line.ts';
+import { commandLine } from '#testing/command-line/command-line.ts';
 
 const plugins = [{ name: 'store', load: async () => store }];
 

@@ -4,7 +4,7 @@ import { MODEL_SIZES } from '#checks/explore/models/models.ts';
 import { NO_BOUNDS } from '#checks/explore/search.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { plugins } from '#protocols/index.ts';
-import { sample } from '#testing/sample.ts';
+import { sample } from '#testing/vitest/sample.ts';
 import { explorerInPlace } from './in-place.ts';
 import { Exploration } from './pool.ts';
 import { openSubject } from './subject.ts';

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import type { WorkerLike } from '#hosts/nodes/worker-link.ts';
 import type { Bucket, Report } from '#model/load/load.ts';
 import balancer from '#protocols/balancer/index.ts';
-import { reportOf, smallLoadTest } from '#testing/load-tests.ts';
+import { reportOf, smallLoadTest } from '#testing/app/load-tests.ts';
 import { MeasureLoop } from './loop.ts';
 import { Measurer } from './measurer.ts';
 import type { FromMeasurer, ToMeasurer } from './wire.ts';

@@ -2,8 +2,8 @@
 import { describe, expect, test } from 'vitest';
 import { transcriptOf } from '#app/narration/rounds/transcript.ts';
 import { examplePhrases } from '#protocols/own/strings/examples.ts';
-import { LANGUAGES } from '#testing/languages.ts';
-import { tellOwnRun } from '#testing/own-runs.ts';
+import { LANGUAGES } from '#testing/languages/languages.ts';
+import { tellOwnRun } from '#testing/own-protocols/own-runs.ts';
 import { EXAMPLE_IDS, exampleSource, type ExampleId } from './examples.ts';
 import { loadOwnPlugin } from './load.ts';
 

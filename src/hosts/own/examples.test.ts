@@ -5,7 +5,7 @@ import { withTornSteps } from '#checks/fuzz/torn.ts';
 import { NODE_THREW } from '#checks/properties.ts';
 import { verify } from '#checks/verify/verify.ts';
 import type { OwnPlugin, Tests } from '#model/own-tests.ts';
-import { sample } from '#testing/sample.ts';
+import { sample } from '#testing/vitest/sample.ts';
 import { EXAMPLE_IDS, exampleSource } from './examples.ts';
 import { loadOwnPlugin } from './load.ts';
 

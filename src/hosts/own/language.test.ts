@@ -8,7 +8,7 @@ import { expect, test } from 'vitest';
 import { unknownSettings } from '#app/share/format.ts';
 import { replay } from '#kernel/replay.ts';
 import { traceUntil } from '#model/trace.ts';
-import { ownFile } from '#testing/own-files.ts';
+import { ownFile } from '#testing/own-protocols/own-files.ts';
 import { loadOwnPlugin } from './load.ts';
 
 /** Runs a function body in a handler, and returns its result as JSON or its error. */

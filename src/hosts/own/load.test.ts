@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { pluginNamed } from '#app/plugins/plugins.ts';
 import { CodeError, lineIn, ownName, shortName } from '#model/own-name.ts';
-import { ownFile, storeFile } from '#testing/own-files.ts';
-import { sweep } from '#testing/sweep.ts';
+import { ownFile, storeFile } from '#testing/own-protocols/own-files.ts';
+import { sweep } from '#testing/vitest/sweep.ts';
 import { loadOwnPlugin, loadOwnTests } from './load.ts';
 import { ownSource } from './source.ts';
 

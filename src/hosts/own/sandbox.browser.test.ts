@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { signature } from '#app/share/signature.ts';
 import { replay } from '#kernel/replay.ts';
 import { traceUntil } from '#model/trace.ts';
-import { DRAWING } from '#testing/own-files.ts';
+import { DRAWING } from '#testing/own-protocols/own-files.ts';
 import { loadOwnPlugin } from './load.ts';
 import { verifyInWorker } from './verifier.ts';
 

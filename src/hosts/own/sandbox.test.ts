@@ -5,8 +5,8 @@ import { play, replay } from '#kernel/replay.ts';
 import { clockSchedulerUntil } from '#kernel/schedule.ts';
 import { playRun } from '#library/run.ts';
 import { traceUntil } from '#model/trace.ts';
-import { DRAWING, ownFile } from '#testing/own-files.ts';
-import { sweep } from '#testing/sweep.ts';
+import { DRAWING, ownFile } from '#testing/own-protocols/own-files.ts';
+import { sweep } from '#testing/vitest/sweep.ts';
 import { loadOwnPlugin } from './load.ts';
 import { openSandbox } from './sandbox.ts';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { ownFile } from '#testing/own-files.ts';
+import { ownFile } from '#testing/own-protocols/own-files.ts';
 import { openSandbox } from './sandbox.ts';
 
 const TICK = '[0,{"id":"n1","servers":["n1"],"others":[],"off":[]},{"type":"timer","timer":"t"}]';

@@ -11,11 +11,11 @@ import type { OwnPlugin, ScenarioTest, Test, TestResult, Tests } from '#model/ow
 import { TRACK_STEPS, type TrackStep } from '#model/track.ts';
 import solution from '#protocols/own/track/files/solution.ts?raw';
 import otherRaft from '#protocols/own/track/testdata/other-raft.ts?raw';
-import { nativePlugin } from '#testing/native-plugin.ts';
-import { PLAIN_RAFTS } from '#testing/plain-rafts.ts';
-import { KNOWN_MISTAKES, TRAPS, UNFORESEEN_MISTAKES } from '#testing/raft-mistakes.ts';
-import { CORRECT_VARIATIONS, editSolution } from '#testing/raft-variations.ts';
-import { sample } from '#testing/sample.ts';
+import { nativePlugin } from '#testing/own-protocols/native-plugin.ts';
+import { PLAIN_RAFTS } from '#testing/own-protocols/plain-rafts.ts';
+import { KNOWN_MISTAKES, TRAPS, UNFORESEEN_MISTAKES } from '#testing/own-protocols/raft-mistakes.ts';
+import { CORRECT_VARIATIONS, editSolution } from '#testing/own-protocols/raft-variations.ts';
+import { sample } from '#testing/vitest/sample.ts';
 import { loadOwnPlugin } from './load.ts';
 import { STARTING_CODE, trackTests } from './track.ts';
 

@@ -5,8 +5,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { test } from 'vitest';
-import { LAB } from '#testing/lab-program.ts';
-import { ownFile } from '#testing/own-files.ts';
+import { LAB } from '#testing/command-line/lab-program.ts';
+import { ownFile } from '#testing/own-protocols/own-files.ts';
 
 // `run` calls the code in the main thread, and `explore` in a worker. Each has to wait for the deadline.
 test.concurrent.for(['run', 'explore'])(

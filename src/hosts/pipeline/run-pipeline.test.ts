@@ -3,7 +3,7 @@ import { DEFAULT_SETTINGS, settingsOf } from '#app/tool-pages/pipeline/experimen
 import { firstDifference } from '#chunking/bytes.ts';
 import { chunkSizeFor, PIPELINE_LIMITS, type PipelineSettings, type StageName } from '#chunking/pipeline.ts';
 import { MD5_COLLISION, sampleBytes, sampleLog } from '#chunking/samples.ts';
-import { sweep } from '#testing/sweep.ts';
+import { sweep } from '#testing/vitest/sweep.ts';
 import { runPipeline } from './run-pipeline.ts';
 
 const LOG = sampleLog(600);

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { newMembers, type Plan } from '#placement/lab/plan.ts';
 import { StatsCalculator, type Answer, type Question } from '#placement/lab/stats.ts';
-import { eventually } from '#testing/eventually.ts';
+import { eventually } from '#testing/vitest/eventually.ts';
 import { startPlacementWorker } from './placement-worker.ts';
 import type { WorkerLike } from '#hosts/nodes/worker-link.ts';
 

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { VECTORS_ABSENT, vectors } from '#testing/vectors.ts';
+import { VECTORS_ABSENT, vectors } from '#testing/real-systems/vectors.ts';
 import { TWEMPROXY_HASHES } from './twemproxy.ts';
 import { crc16, crc32, fnv1a, fnv1aMixed } from './checksums.ts';
 import { hex, md5, sha1, sha256 } from './digests.ts';

@@ -6,7 +6,7 @@ import { expect, test } from 'vitest';
 import { built } from '#placement/build.ts';
 import { balanceOf, disruptionOf } from '#placement/measures.ts';
 import { member, type Member, type Placement, type Settings } from '#placement/placement.ts';
-import { sample } from '#testing/sample.ts';
+import { sample } from '#testing/vitest/sample.ts';
 import { RingPlacement } from './ring-placement.ts';
 import { schemeNamed } from './schemes.ts';
 

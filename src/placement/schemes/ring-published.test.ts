@@ -1,7 +1,7 @@
 /** Compares the ring schemes with the points and owners that each real program publishes. */
-import { sweep } from '#testing/sweep.ts';
+import { sweep } from '#testing/vitest/sweep.ts';
 import { describe, expect, test } from 'vitest';
-import { VECTORS_ABSENT, vectors } from '#testing/vectors.ts';
+import { VECTORS_ABSENT, vectors } from '#testing/real-systems/vectors.ts';
 import { built } from '#placement/build.ts';
 import { cassandra, evenTokens } from './cassandra.ts';
 import { pointAt } from './circle.ts';

@@ -1,7 +1,7 @@
 /** Tests the table-based schemes against published values and their own guarantees. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { VECTORS_ABSENT, vectors } from '#testing/vectors.ts';
+import { VECTORS_ABSENT, vectors } from '#testing/real-systems/vectors.ts';
 import { built } from '#placement/build.ts';
 import { jump, jumpBucket } from './jump.ts';
 import { kafka, kafkaPartition } from './kafka.ts';

@@ -1,6 +1,6 @@
 /** Checks that every scheme, setting, step and error has a text. */
 import { describe, expect, test } from 'vitest';
-import { LANGUAGES } from '#testing/languages.ts';
+import { LANGUAGES } from '#testing/languages/languages.ts';
 import { built } from '#placement/build.ts';
 import { TWEMPROXY_HASHES } from '#placement/hashes/twemproxy.ts';
 import { HASHES } from '#placement/hashes/hashes.ts';

@@ -4,7 +4,7 @@ import { assemble, type ScenarioParts } from '#app/share/scenario.ts';
 import { play } from '#kernel/replay.ts';
 import { clockSchedulerUntil } from '#kernel/schedule.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
-import { withStep } from '#testing/audits.ts';
+import { withStep } from '#testing/checkers/audits.ts';
 import { LIMITS } from '#model/world.ts';
 import chubby from '#protocols/chubby/index.ts';
 import consul from '#protocols/consul-lock/index.ts';

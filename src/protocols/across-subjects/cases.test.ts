@@ -4,8 +4,8 @@ import { playRun } from '#library/run.ts';
 import type { PropertyStates, RunOptions } from '#library/types.ts';
 import { pluginFor, type ProtocolPlugin } from '#model/plugin.ts';
 import { draftPlugins, plugins } from '#protocols/index.ts';
-import { planOutcome } from '#testing/plan-outcome.ts';
-import { sweep } from '#testing/sweep.ts';
+import { planOutcome } from '#testing/runs/plan-outcome.ts';
+import { sweep } from '#testing/vitest/sweep.ts';
 
 const subjects = await Promise.all([...plugins, ...draftPlugins()].map(({ load }) => load()));
 const named = subjects.map((plugin): [string, ProtocolPlugin] => [plugin.protocol.name, plugin]);

@@ -19,9 +19,9 @@ import {
   withRandomFault,
   withUndoneFault,
   type TimedRun,
-} from '#testing/fault-replays.ts';
-import { sample, samplePairs } from '#testing/sample.ts';
-import { sweep } from '#testing/sweep.ts';
+} from '#testing/checkers/fault-replays.ts';
+import { sample, samplePairs } from '#testing/vitest/sample.ts';
+import { sweep } from '#testing/vitest/sweep.ts';
 import { plugins } from '#protocols/index.ts';
 
 const RUNS_PER_SUBJECT = 4;

@@ -1,7 +1,7 @@
 /** A client that has no session yet can write through any server. */
 import { describe, expect, test } from 'vitest';
-import { planOutcome } from '#testing/plan-outcome.ts';
-import { sweep } from '#testing/sweep.ts';
+import { planOutcome } from '#testing/runs/plan-outcome.ts';
+import { sweep } from '#testing/vitest/sweep.ts';
 import { plugins } from '#protocols/index.ts';
 
 async function outcomeOf(name: string, plan: string, uncorrected: string[] = []) {

@@ -11,7 +11,7 @@ import { FIXED_LANGUAGE } from '#model/language.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { parsePlan } from '#model/text.ts';
 import { DEFAULT_NETWORK, type Scenario } from '#model/trace.ts';
-import { sweep } from '#testing/sweep.ts';
+import { sweep } from '#testing/vitest/sweep.ts';
 import { plugins } from '#protocols/index.ts';
 
 /** Messages between servers, message delays between the request and its response, and synced writes. */

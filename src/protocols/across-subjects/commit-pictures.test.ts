@@ -8,8 +8,8 @@ import type { ProtocolPlugin } from '#model/plugin.ts';
 import { recentMoments } from '#model/stage-view.ts';
 import { parsePlan } from '#model/text.ts';
 import type { Narrated } from '#model/view.ts';
-import { playedBranch } from '#testing/played-branch.ts';
-import { presetOf } from '#testing/scenario-run.ts';
+import { playedBranch } from '#testing/runs/played-branch.ts';
+import { presetOf } from '#testing/runs/scenario-run.ts';
 import threePhase from '#protocols/three-phase/index.ts';
 import twoPhase from '#protocols/two-phase/index.ts';
 

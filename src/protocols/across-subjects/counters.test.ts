@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { NodeId } from '#model/protocol.ts';
-import { presetOf, replayScenario } from '#testing/scenario-run.ts';
+import { presetOf, replayScenario } from '#testing/runs/scenario-run.ts';
 import { checkMoment, initialCheckState } from '#checks/properties.ts';
 import primaryBackup from '#protocols/primary-backup/index.ts';
 import redlock from '#protocols/redlock/index.ts';

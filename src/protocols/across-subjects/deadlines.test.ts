@@ -12,9 +12,9 @@ import paxos from '#protocols/paxos/index.ts';
 import type { Message, State } from '#protocols/paxos/node/state.ts';
 import raft from '#protocols/raft/index.ts';
 import zab from '#protocols/zab/index.ts';
-import { planOutcome } from '#testing/plan-outcome.ts';
-import { withBug } from '#testing/planted-bug.ts';
-import { withStep } from '#testing/planted-effects.ts';
+import { planOutcome } from '#testing/runs/plan-outcome.ts';
+import { withBug } from '#testing/checkers/planted-bug.ts';
+import { withStep } from '#testing/checkers/planted-effects.ts';
 
 /** A backup changes nothing, but keeps the run going. */
 const run = (plugin: ProtocolPlugin, plan: string, seconds: number, parts: ScenarioParts = {}) =>

@@ -2,8 +2,8 @@
 import { expect, test } from 'vitest';
 import { assemble, type ScenarioParts } from '#app/share/scenario.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
-import { playUntil } from '#testing/run-texts.ts';
-import { playedBranch } from '#testing/played-branch.ts';
+import { playUntil } from '#testing/languages/run-texts.ts';
+import { playedBranch } from '#testing/runs/played-branch.ts';
 import multiPaxos from '#protocols/multi-paxos/index.ts';
 import paxos from '#protocols/paxos/index.ts';
 import raft from '#protocols/raft/index.ts';

@@ -21,8 +21,8 @@ import sharded from '#protocols/sharded/index.ts';
 import threePhase from '#protocols/three-phase/index.ts';
 import twoPhase from '#protocols/two-phase/index.ts';
 import zab from '#protocols/zab/index.ts';
-import { planOutcome } from '#testing/plan-outcome.ts';
-import { withBug, withWrongResults } from '#testing/planted-bug.ts';
+import { planOutcome } from '#testing/runs/plan-outcome.ts';
+import { withBug, withWrongResults } from '#testing/checkers/planted-bug.ts';
 
 type Replica = { readonly machine?: Machine };
 

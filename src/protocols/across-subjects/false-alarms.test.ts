@@ -11,8 +11,8 @@ import raft from '#protocols/raft/index.ts';
 import recovery from '#protocols/recovery/index.ts';
 import rowLock from '#protocols/row-lock/index.ts';
 import twoPhase from '#protocols/two-phase/index.ts';
-import { auditPlan, withAuditPlan, withStep } from '#testing/audits.ts';
-import { planResults } from '#testing/correction-pair.ts';
+import { auditPlan, withAuditPlan, withStep } from '#testing/checkers/audits.ts';
+import { planResults } from '#testing/runs/correction-pair.ts';
 
 const network = { latency: '10ms' };
 

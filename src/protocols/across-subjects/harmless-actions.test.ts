@@ -9,9 +9,9 @@ import { VIOLATIONS } from '#app/tool-pages/rule-lab/violations.ts';
 import { clockScheduler, scriptScheduler } from '#kernel/schedule.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Scenario } from '#model/trace.ts';
-import { silencingActions, violatingRun } from '#testing/harmless-actions.ts';
-import { sample } from '#testing/sample.ts';
-import { presetOf } from '#testing/scenario-run.ts';
+import { silencingActions, violatingRun } from '#testing/checkers/harmless-actions.ts';
+import { sample } from '#testing/vitest/sample.ts';
+import { presetOf } from '#testing/runs/scenario-run.ts';
 import { plugins } from '#protocols/index.ts';
 import ring from '#protocols/ring/index.ts';
 

@@ -10,7 +10,7 @@ import { DEFAULT_MAX_SMALL_KEYS, setMaxSmallKeys } from '#base/key-table.ts';
 import { lostWrites } from '#checks/lost-writes.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { parsePlan } from '#model/text.ts';
-import { playedBranch } from '#testing/played-branch.ts';
+import { playedBranch } from '#testing/runs/played-branch.ts';
 import multiPaxos from '#protocols/multi-paxos/index.ts';
 import multiPrimary from '#protocols/multi-primary/index.ts';
 import primaryBackup from '#protocols/primary-backup/index.ts';

@@ -4,7 +4,7 @@
  * @module-tag slow
  */
 import { expect, test } from 'vitest';
-import { planOutcome } from '#testing/plan-outcome.ts';
+import { planOutcome } from '#testing/runs/plan-outcome.ts';
 import chubby from '#protocols/chubby/index.ts';
 import store from '#protocols/store/index.ts';
 

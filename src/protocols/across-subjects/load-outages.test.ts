@@ -12,10 +12,10 @@ import { readCourse, type Probes } from '#protocols/shared/load/story/course.ts'
 import store from '#protocols/store/index.ts';
 import { REPLICATIONS } from '#protocols/store/node/settings.ts';
 import { storeScenario } from '#protocols/store/scenarios/scenarios.ts';
-import { balancerScenario } from '#testing/balancer-run.ts';
-import { measuredRun } from '#testing/measured-run.ts';
-import { sample } from '#testing/sample.ts';
-import { sweep } from '#testing/sweep.ts';
+import { balancerScenario } from '#testing/subjects/balancer-run.ts';
+import { measuredRun } from '#testing/runs/measured-run.ts';
+import { sample } from '#testing/vitest/sample.ts';
+import { sweep } from '#testing/vitest/sweep.ts';
 
 const UNTIL_MS = 4_000;
 /** A request to a working part succeeds within this time, even if its router tries other copies first. */

@@ -1,6 +1,6 @@
 /** @module-tag slow */
 import { expect, test } from 'vitest';
-import { auditPlan } from '#testing/audits.ts';
+import { auditPlan } from '#testing/checkers/audits.ts';
 import chubby from '#protocols/chubby/index.ts';
 import rowLock from '#protocols/row-lock/index.ts';
 

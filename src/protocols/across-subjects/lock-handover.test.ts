@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import zookeeperLock from '#protocols/zookeeper-lock/index.ts';
 import redisLock from '#protocols/redis-lock/index.ts';
-import { planOutcome } from '#testing/plan-outcome.ts';
+import { planOutcome } from '#testing/runs/plan-outcome.ts';
 
 test.each([
   ['too-few-replicas', redisLock, { waitReplicas: 5, giveUpAfter: 60_000 }],

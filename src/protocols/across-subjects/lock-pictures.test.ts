@@ -13,8 +13,8 @@ import { parsePlan } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';
 import { localTime, type Moment, type NodeRecord } from '#model/world.ts';
 import type { LockObserved } from '#protocols/shared/locks/verify/observed.ts';
-import { lockPictures } from '#testing/lock-picture.ts';
-import { presetOf, replayScenario } from '#testing/scenario-run.ts';
+import { lockPictures } from '#testing/subjects/lock-picture.ts';
+import { presetOf, replayScenario } from '#testing/runs/scenario-run.ts';
 import { plugins } from '#protocols/index.ts';
 
 const WITH_TOKENS = ['zookeeper-lock', 'etcd-lock', 'consul-lock', 'chubby', 'row-lock'];

@@ -5,9 +5,9 @@
 import { describe, expect, test } from 'vitest';
 import { Fuzzer } from '#checks/fuzz/fuzzer.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
-import { auditPlan, withStep } from '#testing/audits.ts';
-import { planOutcome } from '#testing/plan-outcome.ts';
-import { withBug } from '#testing/planted-bug.ts';
+import { auditPlan, withStep } from '#testing/checkers/audits.ts';
+import { planOutcome } from '#testing/runs/plan-outcome.ts';
+import { withBug } from '#testing/checkers/planted-bug.ts';
 import multiPaxos from '#protocols/multi-paxos/index.ts';
 import paxos from '#protocols/paxos/index.ts';
 import type * as Paxos from '#protocols/paxos/node/state.ts';

@@ -6,11 +6,11 @@
 import { describe, expect, test } from 'vitest';
 import type { Scenario } from '#model/trace.ts';
 import type { World } from '#model/world.ts';
-import { faultSchedule, type ScheduleKind } from '#testing/fault-schedules.ts';
-import { checkOutlooks, shownOutlook } from '#testing/outlook-check.ts';
-import { consecutiveSeeds } from '#testing/random-checks.ts';
-import { sample } from '#testing/sample.ts';
-import { failoverComesTrue } from '#testing/write-probe.ts';
+import { faultSchedule, type ScheduleKind } from '#testing/generators/fault-schedules.ts';
+import { checkOutlooks, shownOutlook } from '#testing/narration/outlook-check.ts';
+import { consecutiveSeeds } from '#testing/checkers/random-checks.ts';
+import { sample } from '#testing/vitest/sample.ts';
+import { failoverComesTrue } from '#testing/narration/write-probe.ts';
 import multiPrimary from '#protocols/multi-primary/index.ts';
 import primaryBackup from '#protocols/primary-backup/index.ts';
 import type { FailoverExpectation } from '#protocols/primary-backup/story/outlook.ts';

@@ -10,7 +10,7 @@ import { clockSchedulerUntil } from '#kernel/schedule.ts';
 import type { LockPanel } from '#model/panels/panels.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { ScenarioPreset } from '#model/scenario-preset.ts';
-import { presetOf } from '#testing/scenario-run.ts';
+import { presetOf } from '#testing/runs/scenario-run.ts';
 import { plugins } from '#protocols/index.ts';
 
 const LOADED = await Promise.all(plugins.map(({ load }) => load()));

@@ -3,7 +3,7 @@
  * @module-tag slow
  */
 import type { Scenario } from '#model/trace.ts';
-import { runBalancer } from '#testing/balancer-run.ts';
+import { runBalancer } from '#testing/subjects/balancer-run.ts';
 import { describe, expect, test } from 'vitest';
 
 type Config = Scenario['config'];

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { readConfig } from '#balancing/config/read.ts';
 import { balancerSettings } from '#balancing/settings.ts';
 import type { Scenario } from '#model/trace.ts';
-import { runBalancer } from '#testing/balancer-run.ts';
+import { runBalancer } from '#testing/subjects/balancer-run.ts';
 import { balancerPresets } from './presets.ts';
 
 function runFile(text: string, settings: Scenario['config'], plan: string, until: number) {

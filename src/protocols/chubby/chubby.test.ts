@@ -6,8 +6,8 @@
 import { parsePlan } from '#model/text.ts';
 import { servers } from '#protocols/shared/kit/scenarios/scenario-spec.ts';
 import { lockCommands } from '#protocols/shared/locks/text/commands.ts';
-import { answersTo, notesIn, replayScenario } from '#testing/scenario-run.ts';
-import { testLockService, type LockRun } from '#testing/lock-service.ts';
+import { answersTo, notesIn, replayScenario } from '#testing/runs/scenario-run.ts';
+import { testLockService, type LockRun } from '#testing/subjects/lock-service.ts';
 import { expect, test } from 'vitest';
 import chubby from './index.ts';
 import type { CellObserved } from './verify/observer.ts';

@@ -5,8 +5,8 @@
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Effect } from '#model/protocol.ts';
 import { parsePlan } from '#model/text.ts';
-import { answersTo, notesIn, replayScenario } from '#testing/scenario-run.ts';
-import type { LockRun } from '#testing/lock-service.ts';
+import { answersTo, notesIn, replayScenario } from '#testing/runs/scenario-run.ts';
+import type { LockRun } from '#testing/subjects/lock-service.ts';
 import { expect, test } from 'vitest';
 import chubby from './index.ts';
 import type { CellObserved } from './verify/observer.ts';

@@ -1,8 +1,8 @@
 /** Tests how Chubby's lock chart shows KeepAlives and masters. */
 import type { LockPanel } from '#model/panels/panels.ts';
 import { parsePlan } from '#model/text.ts';
-import { replayScenario } from '#testing/scenario-run.ts';
-import { lockPictures } from '#testing/lock-picture.ts';
+import { replayScenario } from '#testing/runs/scenario-run.ts';
+import { lockPictures } from '#testing/subjects/lock-picture.ts';
 import { expect, test } from 'vitest';
 import chubby from './index.ts';
 import type { Observed } from './verify/observer.ts';

@@ -4,7 +4,7 @@
  */
 import { describe, expect, test } from 'vitest';
 import { MD5_COLLISION } from '#chunking/samples.ts';
-import { runFiles, type FileRun } from '#testing/file-store-run.ts';
+import { runFiles, type FileRun } from '#testing/subjects/file-store-run.ts';
 import { byteCount, contentBytes, summarise } from './node/content.ts';
 import { copiesOn, inspectFiles, toleratedFailures } from './verify/health.ts';
 

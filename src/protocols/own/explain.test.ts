@@ -2,8 +2,8 @@
 import { expect, test } from 'vitest';
 import { handlersIn } from '#app/own/editor/handlers-run.ts';
 import { loadOwnPlugin } from '#hosts/own/load.ts';
-import { ownFile } from '#testing/own-files.ts';
-import { tellOwnRun } from '#testing/own-runs.ts';
+import { ownFile } from '#testing/own-protocols/own-files.ts';
+import { tellOwnRun } from '#testing/own-protocols/own-runs.ts';
 
 const ONE_REQUEST = '10ms request c1>n1 go';
 

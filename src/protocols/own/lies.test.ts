@@ -5,7 +5,7 @@ import { loadOwnPlugin } from '#hosts/own/load.ts';
 import { play } from '#kernel/replay.ts';
 import { clockSchedulerUntil } from '#kernel/schedule.ts';
 import { traceUntil } from '#model/trace.ts';
-import { ownFile } from '#testing/own-files.ts';
+import { ownFile } from '#testing/own-protocols/own-files.ts';
 
 /** n1 gives an order to three lieutenants. `lie` is what it does instead if it is Byzantine. */
 async function playOrders(lie: string, byzantine: readonly string[] = ['n1']) {

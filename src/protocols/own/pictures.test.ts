@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { tellRun } from '#app/narration/rounds/tell-run.ts';
 import { loadOwnPlugin } from '#hosts/own/load.ts';
 import { traceUntil } from '#model/trace.ts';
-import { CORRECT_FILES } from '#testing/textbook-mistakes.ts';
+import { CORRECT_FILES } from '#testing/own-protocols/textbook-mistakes.ts';
 import type { Description } from './description.ts';
 import { ownStrings } from './strings/en.ts';
 import { panelsOf, type ShownServer } from './view/panels.ts';

@@ -9,7 +9,7 @@ import type { OwnPlugin } from '#model/own-tests.ts';
 import { countedNotes } from '#model/plugin.ts';
 import { traceUntil } from '#model/trace.ts';
 import { executeOnObject } from '#protocols/shared/client/node/key-value.ts';
-import { copiesFile, ownFile } from '#testing/own-files.ts';
+import { copiesFile, ownFile } from '#testing/own-protocols/own-files.ts';
 import { keyValue, type KeyValueCommand, type KeyValueData } from './api.ts';
 import { readDescription } from './description.ts';
 import { ownPlugin } from './plugin.ts';

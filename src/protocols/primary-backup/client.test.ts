@@ -2,8 +2,8 @@
 import { describe, expect, test } from 'vitest';
 import type { ScenarioParts } from '#app/share/scenario.ts';
 import type { Plain } from '#model/protocol.ts';
-import { playPlan } from '#testing/played-plan.ts';
-import { sweep } from '#testing/sweep.ts';
+import { playPlan } from '#testing/runs/played-plan.ts';
+import { sweep } from '#testing/vitest/sweep.ts';
 import plugin from './index.ts';
 
 type Case = [title: string, settings: NonNullable<ScenarioParts['settings']>, plan: string];

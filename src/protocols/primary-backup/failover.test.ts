@@ -2,10 +2,10 @@
 import { describe, expect, test } from 'vitest';
 import type { ScenarioParts } from '#app/share/scenario.ts';
 import { plugins } from '#protocols/index.ts';
-import { commandLine } from '#testing/command-line.ts';
-import { correctionPair, planResults } from '#testing/correction-pair.ts';
-import { playPlan } from '#testing/played-plan.ts';
-import { sweep } from '#testing/sweep.ts';
+import { commandLine } from '#testing/command-line/command-line.ts';
+import { correctionPair, planResults } from '#testing/runs/correction-pair.ts';
+import { playPlan } from '#testing/runs/played-plan.ts';
+import { sweep } from '#testing/vitest/sweep.ts';
 import plugin from './index.ts';
 import type { PRIMARY_BACKUP_CORRECTIONS } from './node/corrections.ts';
 import { PRESET_SETTING } from './node/settings.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { playPlan } from '#testing/played-plan.ts';
+import { playPlan } from '#testing/runs/played-plan.ts';
 import plugin from './index.ts';
 
 test.each([

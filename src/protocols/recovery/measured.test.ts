@@ -1,8 +1,8 @@
 /** Replays what real PostgreSQL did. The files in `testdata` describe how each row was measured. */
 import { readFileSync } from 'node:fs';
-import { sweep } from '#testing/sweep.ts';
+import { sweep } from '#testing/vitest/sweep.ts';
 import { expect } from 'vitest';
-import { runPlan } from '#testing/recovery-run.ts';
+import { runPlan } from '#testing/subjects/recovery-run.ts';
 
 function rowsOf(file: string): readonly (readonly string[])[] {
   const lines = readFileSync(new URL(`testdata/${file}`, import.meta.url), 'utf8')

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { correctionPair, planResults } from '#testing/correction-pair.ts';
-import { playPlan } from '#testing/played-plan.ts';
+import { correctionPair, planResults } from '#testing/runs/correction-pair.ts';
+import { playPlan } from '#testing/runs/played-plan.ts';
 import plugin from './index.ts';
 
 /** The promotion waits for the archive, which is down, while the old primary takes another write. */

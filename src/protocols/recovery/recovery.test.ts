@@ -4,10 +4,10 @@ import { withTornSteps } from '#checks/fuzz/torn.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { RecoveryPanel } from '#model/panels/panels.ts';
 import { printPlan } from '#model/text.ts';
-import { planOutcome } from '#testing/plan-outcome.ts';
-import { runPlan, runScenario } from '#testing/recovery-run.ts';
-import { errorsIn, runAndCheck } from '#testing/run-and-check.ts';
-import { expectVerdict, presetOf, replayScenario } from '#testing/scenario-run.ts';
+import { planOutcome } from '#testing/runs/plan-outcome.ts';
+import { runPlan, runScenario } from '#testing/subjects/recovery-run.ts';
+import { errorsIn, runAndCheck } from '#testing/runs/run-and-check.ts';
+import { expectVerdict, presetOf, replayScenario } from '#testing/runs/scenario-run.ts';
 import recovery from './index.ts';
 import type { ScenarioId } from './scenarios/scenarios.ts';
 

@@ -5,9 +5,9 @@
 import { parsePlan } from '#model/text.ts';
 import { servers } from '#protocols/shared/kit/scenarios/scenario-spec.ts';
 import type { KeyNotes, LibraryNotes } from '#protocols/shared/redis/node/notes.ts';
-import { answersTo, notesIn, replayScenario } from '#testing/scenario-run.ts';
-import { testLockService, type LockRun } from '#testing/lock-service.ts';
-import { playedBranch } from '#testing/played-branch.ts';
+import { answersTo, notesIn, replayScenario } from '#testing/runs/scenario-run.ts';
+import { testLockService, type LockRun } from '#testing/subjects/lock-service.ts';
+import { playedBranch } from '#testing/runs/played-branch.ts';
 import { expect, test } from 'vitest';
 import redisLock from './index.ts';
 import { RULES } from './verify/rules.ts';

@@ -1,9 +1,9 @@
 /** Tests the lock chart, using the database lock as the simplest service. */
 import type { LockPanel } from '#model/panels/panels.ts';
 import { parsePlan } from '#model/text.ts';
-import { replayScenario } from '#testing/scenario-run.ts';
-import { lockPictures } from '#testing/lock-picture.ts';
-import { playedBranch } from '#testing/played-branch.ts';
+import { replayScenario } from '#testing/runs/scenario-run.ts';
+import { lockPictures } from '#testing/subjects/lock-picture.ts';
+import { playedBranch } from '#testing/runs/played-branch.ts';
 import { expect, test } from 'vitest';
 import rowLock from './index.ts';
 

@@ -1,7 +1,7 @@
 /** Runs the shared lock service tests on the database lock, and checks its scenarios against their descriptions. */
 import { parsePlan } from '#model/text.ts';
-import { answersTo, presetOf, replayScenario } from '#testing/scenario-run.ts';
-import { testLockService, type LockRun } from '#testing/lock-service.ts';
+import { answersTo, presetOf, replayScenario } from '#testing/runs/scenario-run.ts';
+import { testLockService, type LockRun } from '#testing/subjects/lock-service.ts';
 import { expect, test } from 'vitest';
 import rowLock from './index.ts';
 

@@ -3,9 +3,9 @@
  * properties hold under random faults.
  */
 import { searchViolation, setupFor } from '#checks/explore/plugin/find.ts';
-import { consecutiveSeeds, expectSafe } from '#testing/random-checks.ts';
-import { expectVerdict, replayScenario } from '#testing/scenario-run.ts';
-import { tellScenario } from '#testing/story.ts';
+import { consecutiveSeeds, expectSafe } from '#testing/checkers/random-checks.ts';
+import { expectVerdict, replayScenario } from '#testing/runs/scenario-run.ts';
+import { tellScenario } from '#testing/narration/story.ts';
 import { expect, test } from 'vitest';
 import skeleton from './index.ts';
 import type { ServerState } from './node/state.ts';

@@ -4,11 +4,11 @@
  * @module-tag slow
  */
 import { describe, expect, test } from 'vitest';
-import { loadedScenario, loadedServer } from '#testing/loaded-server.ts';
-import { countBetween, measuredRun } from '#testing/measured-run.ts';
-import { consecutiveSeeds } from '#testing/random-checks.ts';
-import { sample } from '#testing/sample.ts';
-import { failuresOf, measureStore } from '#testing/store-run.ts';
+import { loadedScenario, loadedServer } from '#testing/toy-protocols/loaded-server.ts';
+import { countBetween, measuredRun } from '#testing/runs/measured-run.ts';
+import { consecutiveSeeds } from '#testing/checkers/random-checks.ts';
+import { sample } from '#testing/vitest/sample.ts';
+import { failuresOf, measureStore } from '#testing/subjects/store-run.ts';
 import { initialLayout, ownerOf } from './node/layout.ts';
 import { storeScenario } from './scenarios/scenarios.ts';
 

@@ -2,8 +2,15 @@
 import { describe, expect, test } from 'vitest';
 import { measureResult } from '#library/measure.ts';
 import type { Scenario } from '#model/trace.ts';
-import { claimsNamed, failuresOf, measureStore, notesNamed, playStore, repliesIn } from '#testing/store-run.ts';
-import type { StoreMoment } from '#testing/store-run.ts';
+import {
+  claimsNamed,
+  failuresOf,
+  measureStore,
+  notesNamed,
+  playStore,
+  repliesIn,
+} from '#testing/subjects/store-run.ts';
+import type { StoreMoment } from '#testing/subjects/store-run.ts';
 import plugin from './index.ts';
 import { timeOfVersion } from './node/machine-state.ts';
 import { REPLICATIONS } from './node/settings.ts';

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { entriesOf } from '#base/persistent-map.ts';
 import type { Scenario } from '#model/trace.ts';
-import { claimsNamed, machineOf, measureStore, notesNamed, playStore, repliesIn } from '#testing/store-run.ts';
-import type { StoreMoment } from '#testing/store-run.ts';
+import { claimsNamed, machineOf, measureStore, notesNamed, playStore, repliesIn } from '#testing/subjects/store-run.ts';
+import type { StoreMoment } from '#testing/subjects/store-run.ts';
 import { storeScenario } from './scenarios/scenarios.ts';
 
 const FILES = { deduplication: true, shards: 2, rate: 80, keys: 10, distinctChunks: 20 };

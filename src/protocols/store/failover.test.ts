@@ -2,10 +2,10 @@
 import { describe, expect, test } from 'vitest';
 import type { ScenarioParts } from '#app/share/scenario.ts';
 import type { Scenario } from '#model/trace.ts';
-import { correctionPair } from '#testing/correction-pair.ts';
-import { playPlan } from '#testing/played-plan.ts';
-import { failuresOf, measureStore } from '#testing/store-run.ts';
-import { sweep } from '#testing/sweep.ts';
+import { correctionPair } from '#testing/runs/correction-pair.ts';
+import { playPlan } from '#testing/runs/played-plan.ts';
+import { failuresOf, measureStore } from '#testing/subjects/store-run.ts';
+import { sweep } from '#testing/vitest/sweep.ts';
 import plugin from './index.ts';
 import type { RouterState } from './node/router-state.ts';
 import { routerCode } from './node/router.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Scenario } from '#model/trace.ts';
-import { countBetween } from '#testing/measured-run.ts';
-import { failuresOf, measureStore, notesNamed, playStore } from '#testing/store-run.ts';
+import { countBetween } from '#testing/runs/measured-run.ts';
+import { failuresOf, measureStore, notesNamed, playStore } from '#testing/subjects/store-run.ts';
 import { storeScenario } from './scenarios/scenarios.ts';
 
 describe('the cache', () => {

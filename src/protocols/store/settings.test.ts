@@ -5,9 +5,9 @@
 import { expect, test } from 'vitest';
 import { ALGORITHMS } from '#balancing/pool.ts';
 import type { Scenario } from '#model/trace.ts';
-import { countBetween } from '#testing/measured-run.ts';
-import { sample } from '#testing/sample.ts';
-import { failuresOf, measureStore } from '#testing/store-run.ts';
+import { countBetween } from '#testing/runs/measured-run.ts';
+import { sample } from '#testing/vitest/sample.ts';
+import { failuresOf, measureStore } from '#testing/subjects/store-run.ts';
 import { MAX_COPIES, MAX_SHARDS, REPLICATIONS } from './node/settings.ts';
 import { storeScenario } from './scenarios/scenarios.ts';
 

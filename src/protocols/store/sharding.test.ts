@@ -2,9 +2,9 @@
 import { describe, expect, test } from 'vitest';
 import { assembleNew } from '#app/share/start-problem.ts';
 import type { Scenario } from '#model/trace.ts';
-import type { MeasuredRun } from '#testing/measured-run.ts';
-import { failuresOf, measureStore, notesNamed, playStore } from '#testing/store-run.ts';
-import { sweep } from '#testing/sweep.ts';
+import type { MeasuredRun } from '#testing/runs/measured-run.ts';
+import { failuresOf, measureStore, notesNamed, playStore } from '#testing/subjects/store-run.ts';
+import { sweep } from '#testing/vitest/sweep.ts';
 import plugin from './index.ts';
 import { initialLayout, nextLayout, ownerOf } from './node/layout.ts';
 import { storeScenario } from './scenarios/scenarios.ts';

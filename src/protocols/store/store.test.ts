@@ -4,7 +4,7 @@ import { planLineProblem } from '#app/share/plan-line-problem.ts';
 import { assembleNew } from '#app/share/start-problem.ts';
 import { pluginFor } from '#model/plugin.ts';
 import type { Scenario } from '#model/trace.ts';
-import { countBetween } from '#testing/measured-run.ts';
+import { countBetween } from '#testing/runs/measured-run.ts';
 import {
   failuresOf,
   machineOf,
@@ -13,7 +13,7 @@ import {
   playStore,
   repliesIn,
   type StoreMoment,
-} from '#testing/store-run.ts';
+} from '#testing/subjects/store-run.ts';
 import plugin from './index.ts';
 import { STORE_NOTES } from './node/notes.ts';
 import { REPLICATIONS } from './node/settings.ts';

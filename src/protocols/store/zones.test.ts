@@ -4,7 +4,7 @@ import { linksWithin } from '#kernel/partitions.ts';
 import { print } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';
 import { wasPlanned } from '#model/world.ts';
-import { measureStore, playStore } from '#testing/store-run.ts';
+import { measureStore, playStore } from '#testing/subjects/store-run.ts';
 import plugin from './index.ts';
 import { findIdleFaults } from './measured/idle-faults.ts';
 import { zoneOf } from './node/zones.ts';

@@ -4,8 +4,8 @@
  */
 import { parsePlan } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';
-import { answersTo, presetOf, notesIn, replayScenario } from '#testing/scenario-run.ts';
-import type { LockRun } from '#testing/lock-service.ts';
+import { answersTo, presetOf, notesIn, replayScenario } from '#testing/runs/scenario-run.ts';
+import type { LockRun } from '#testing/subjects/lock-service.ts';
 import { describe, expect, test } from 'vitest';
 import zookeeperLock from './index.ts';
 import type { NoteParams } from './node/notes.ts';

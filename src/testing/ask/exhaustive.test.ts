@@ -14,7 +14,7 @@ import paxos from '#protocols/paxos/index.ts';
 import raft from '#protocols/raft/index.ts';
 import twoPhase from '#protocols/two-phase/index.ts';
 import zab from '#protocols/zab/index.ts';
-import { sample } from '#testing/sample.ts';
+import { sample } from '#testing/vitest/sample.ts';
 import { startedBranch, type BuiltState } from './built-states.ts';
 import { exploreAll, type Model } from './exhaustive.ts';
 

@@ -4,7 +4,7 @@ import { explain } from '#app/share/strings/strings.ts';
 import { draw, hashOfText, seeded } from '#base/prng.ts';
 import { pluginFor, type ProtocolPlugin } from '#model/plugin.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
-import { sample } from '#testing/sample.ts';
+import { sample } from '#testing/vitest/sample.ts';
 import { except, type Fault } from './faults.ts';
 import { Trial, TrialFailure } from './trial.ts';
 

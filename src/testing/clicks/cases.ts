@@ -1,7 +1,7 @@
 /** The faults that a user can click during a story, alone and in pairs. */
 import { isolate } from '#kernel/partitions.ts';
 import type { Choice } from '#model/choice.ts';
-import { Draws } from '#testing/fault-schedules.ts';
+import { Draws } from '#testing/generators/fault-schedules.ts';
 import { act, type Leg } from './visit.ts';
 
 /** The choices that a user makes at one stop of a leg. */

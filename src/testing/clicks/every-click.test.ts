@@ -5,8 +5,8 @@
  */
 import { describe, expect, inject, test } from 'vitest';
 import { print } from '#model/text.ts';
-import { consecutiveSeeds } from '#testing/random-checks.ts';
-import { sample } from '#testing/sample.ts';
+import { consecutiveSeeds } from '#testing/checkers/random-checks.ts';
+import { sample } from '#testing/vitest/sample.ts';
 import { secondClick, singleClicks } from './cases.ts';
 import { FIRST_SCENARIOS, inspect, playStory, STORIES } from './inspect.ts';
 

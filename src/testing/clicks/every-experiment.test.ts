@@ -6,7 +6,7 @@
  */
 import { describe, expect, test } from 'vitest';
 import { print } from '#model/text.ts';
-import { sample } from '#testing/sample.ts';
+import { sample } from '#testing/vitest/sample.ts';
 import { cardClicks, finaleOf } from './experiments.ts';
 import { headlineMistakes } from './headline.ts';
 import { playStory, STORIES } from './inspect.ts';

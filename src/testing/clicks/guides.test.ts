@@ -9,8 +9,8 @@ import { controllerOf } from '#app/play/stepping/controller.ts';
 import { parse } from '#model/text.ts';
 import { plugins } from '#protocols/index.ts';
 import raft from '#protocols/raft/index.ts';
-import { idleLab } from '#testing/idle-lab.ts';
-import { sample } from '#testing/sample.ts';
+import { idleLab } from '#testing/app/idle-lab.ts';
+import { sample } from '#testing/vitest/sample.ts';
 import { clicksIn, disagreements, inspectGuide, type GuideClick } from './guides.ts';
 
 const LESSONS = SHORT_COURSE.filter(({ opens }) => opens !== null).map(({ id }) => `#lesson=${id}`);

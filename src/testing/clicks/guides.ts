@@ -14,8 +14,8 @@ import type { Conclusion } from '#model/story/conclusion.ts';
 import { print } from '#model/text.ts';
 import { plugins } from '#protocols/index.ts';
 import raft from '#protocols/raft/index.ts';
-import { idleLab, settled } from '#testing/idle-lab.ts';
-import { pressOn } from '#testing/presses.ts';
+import { idleLab, settled } from '#testing/app/idle-lab.ts';
+import { pressOn } from '#testing/narration/presses.ts';
 
 const MOST_PRESSES = 30;
 /** Larger clusters, such as the store, are represented by this many servers. */

@@ -5,7 +5,7 @@ import type { Conclusion } from '#model/story/conclusion.ts';
 import type { Operation } from '#model/operation.ts';
 import { print } from '#model/text.ts';
 import type { World } from '#model/world.ts';
-import { nodesIn } from '#testing/story.ts';
+import { nodesIn } from '#testing/narration/story.ts';
 import { canTalk } from './evidence.ts';
 import type { Leg } from './visit.ts';
 

@@ -1,6 +1,6 @@
 /** @module-tag slow */
 import { describe, expect, test } from 'vitest';
-import { sample } from '#testing/sample.ts';
+import { sample } from '#testing/vitest/sample.ts';
 import { playStory } from './inspect.ts';
 import { playActions, screenOf, type Screen, type Step } from './latest-action.ts';
 import type { Leg } from './visit.ts';

@@ -12,7 +12,7 @@ import type { Conclusion, Statement } from '#model/story/conclusion.ts';
 import { contactsOf, isLinkOpen, runningAmong } from '#model/reach.ts';
 import { print } from '#model/text.ts';
 import type { World } from '#model/world.ts';
-import { Draws } from '#testing/fault-schedules.ts';
+import { Draws } from '#testing/generators/fault-schedules.ts';
 import { act, type Leg } from './visit.ts';
 
 const NEEDS_MAJORITY = ['raft', 'zab', 'multi-paxos'];

@@ -19,7 +19,7 @@ import rowLock from '#protocols/row-lock/index.ts';
 import zookeeperLock from '#protocols/zookeeper-lock/index.ts';
 import type { LockExpectation } from '#protocols/shared/locks/story/outlook.ts';
 import type { LockObserved } from '#protocols/shared/locks/verify/observed.ts';
-import { sample } from '#testing/sample.ts';
+import { sample } from '#testing/vitest/sample.ts';
 import { singleClicks, type Click } from './cases.ts';
 import { finaleOf } from './experiments.ts';
 import { comesTrue, mistakesIn } from './oracles/locks.ts';

@@ -7,7 +7,7 @@ import { describe, expect, test } from 'vitest';
 import { serverActions } from '#app/play/faults/server-actions.ts';
 import { finaleAt } from '#app/play/stepping/experiments.ts';
 import { parse } from '#model/text.ts';
-import { sample } from '#testing/sample.ts';
+import { sample } from '#testing/vitest/sample.ts';
 import { singleClicks, type Click } from './cases.ts';
 import { FIRST_SCENARIOS, inspect, playStory } from './inspect.ts';
 import { screenAt } from './screen.ts';

@@ -19,7 +19,7 @@ import ring from '#protocols/ring/index.ts';
 import rowLock from '#protocols/row-lock/index.ts';
 import zab from '#protocols/zab/index.ts';
 import zookeeperLock from '#protocols/zookeeper-lock/index.ts';
-import { ALL_ROUNDS, runExperiment, type Step } from '#testing/experiment.ts';
+import { ALL_ROUNDS, runExperiment, type Step } from '#testing/narration/experiment.ts';
 import { clickCard, finaleOf, tryThis } from './experiments.ts';
 import { openStory, type Leg } from './visit.ts';
 

@@ -23,8 +23,8 @@ import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { ScenarioPreset } from '#model/scenario-preset.ts';
 import type { Scripted } from '#model/trace.ts';
 import { plugins } from '#protocols/index.ts';
-import { commandLine } from '#testing/command-line.ts';
-import { goTo, settled } from '#testing/idle-lab.ts';
+import { commandLine } from '#testing/command-line/command-line.ts';
+import { goTo, settled } from '#testing/app/idle-lab.ts';
 import { scenarioOf, type Control } from './controls.ts';
 
 /** In all but `untouched`, the user has crashed a server halfway through the scenario. */

@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { Rng } from '#base/rng.ts';
 import { check } from '#checks/linearizability/check.ts';
 import { keyValue } from '#checks/linearizability/models/key-value.ts';
-import { LAB } from '#testing/lab-program.ts';
+import { LAB } from '#testing/command-line/lab-program.ts';
 import { Cluster } from './cluster.ts';
 import { nodesAsProcesses } from './node-process.ts';
 import { Recorder, runClients } from './workload.ts';

@@ -2,8 +2,8 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { openFragment } from '#app/site/address/address.ts';
 import { editorOf } from '#app/own/editor/editor.ts';
-import { answerQuestions, closeBrowser, openTab, stubBrowser } from '#testing/editor-tabs.ts';
-import { sweep } from '#testing/sweep.ts';
+import { answerQuestions, closeBrowser, openTab, stubBrowser } from '#testing/app/editor-tabs.ts';
+import { sweep } from '#testing/vitest/sweep.ts';
 import { textOf } from './saved.ts';
 
 const LINES = textOf('code-addresses.txt').trim().split('\n');

@@ -13,7 +13,7 @@ import { watchViolation } from '#app/tool-pages/rule-lab/watch.ts';
 import { items } from '#base/sequence.ts';
 import { parse } from '#model/text.ts';
 import raft from '#protocols/raft/index.ts';
-import { goTo, settled } from '#testing/idle-lab.ts';
+import { goTo, settled } from '#testing/app/idle-lab.ts';
 import { describePosition } from './guide-position.ts';
 import { labInFakePage, SOURCES } from './page.ts';
 import { textOf } from './saved.ts';

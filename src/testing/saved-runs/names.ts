@@ -20,7 +20,7 @@ import { SCHEMES } from '#placement/schemes/schemes.ts';
 import { WORKLOADS } from '#protocols/attached/node/state.ts';
 import { attachedSource, plugins } from '#protocols/index.ts';
 import { assemble } from '#app/share/scenario.ts';
-import { namesOf } from '#testing/scenario-run.ts';
+import { namesOf } from '#testing/runs/scenario-run.ts';
 
 type NameList = readonly [title: string, names: readonly string[]];
 

@@ -5,7 +5,7 @@
 import { expect, test } from 'vitest';
 import { withUncorrected } from '#model/corrections.ts';
 import { plugins } from '#protocols/index.ts';
-import { sample } from '#testing/sample.ts';
+import { sample } from '#testing/vitest/sample.ts';
 import { openSaved, replaySaved } from './replayed.ts';
 import { savedIn, type Saved } from './saved.ts';
 

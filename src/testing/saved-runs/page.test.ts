@@ -11,7 +11,7 @@ import { lockSuite } from '#app/tool-pages/lock-services/suite.ts';
 import { decodePipelineQuery } from '#app/tool-pages/pipeline/pipeline-address.ts';
 import { followPlacement } from '#app/tool-pages/placement/placement-address.ts';
 import { placement } from '#app/tool-pages/placement/placement-store.ts';
-import { settled } from '#testing/idle-lab.ts';
+import { settled } from '#testing/app/idle-lab.ts';
 import { routes } from '#ui/root/routes.ts';
 import { claimInAddress } from '#ui/shared/claim-address.ts';
 import { blocksOfKind, fieldMismatches, parseBlocks } from './fields.ts';

@@ -13,8 +13,8 @@ import { writeFile } from '#app/share/file.ts';
 import { writeHandoutFile } from '#app/share/handout-file.ts';
 import { signature } from '#app/share/signature.ts';
 import { attachedSource, plugins } from '#protocols/index.ts';
-import { stubStorage } from '#testing/browser-storage.ts';
-import { idleLab, settled } from '#testing/idle-lab.ts';
+import { stubStorage } from '#testing/app/browser-storage.ts';
+import { idleLab, settled } from '#testing/app/idle-lab.ts';
 
 export const SOURCES = [...plugins, attachedSource];
 

@@ -4,8 +4,8 @@ import { openFileText, openFragment } from '#app/site/address/address.ts';
 import { editorOf } from '#app/own/editor/editor.ts';
 import { savedFiles } from '#app/own/editor/saved-files.ts';
 import { ownCode } from '#model/own-name.ts';
-import { answerQuestions, closeBrowser, openTab, stubBrowser } from '#testing/editor-tabs.ts';
-import { sweep } from '#testing/sweep.ts';
+import { answerQuestions, closeBrowser, openTab, stubBrowser } from '#testing/app/editor-tabs.ts';
+import { sweep } from '#testing/vitest/sweep.ts';
 import { describePosition } from './guide-position.ts';
 import { textOf } from './saved.ts';
 

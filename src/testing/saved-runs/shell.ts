@@ -11,7 +11,7 @@ import { attachedSource, plugins } from '#protocols/index.ts';
 import { inPlaceLauncher, onTestClock, type ProgramCode } from '#testing/attach/in-place.ts';
 import { numberedBroadcast } from '#testing/attach/numbered-broadcast.ts';
 import * as programs from '#testing/attach/workloads/programs.ts';
-import { commandLine } from '#testing/command-line.ts';
+import { commandLine } from '#testing/command-line/command-line.ts';
 
 // Loading code takes seconds on a busy machine. Here it does not count toward the time limit of the first test that needs it.
 await Promise.all([...[...plugins, attachedSource].map(({ load }) => load()), import('#cli/commands/attach/modes.ts')]);

@@ -7,8 +7,8 @@ import { rememberUnfinishedVisit, rememberVisit } from '#app/screen/visit.ts';
 import { isFirstVisit } from '#app/site/address/opening.ts';
 import { keepPreferences, storedPreferences } from '#app/screen/preferences.ts';
 import { reviewsOf } from '#app/learn/review/schedule.ts';
-import { settled } from '#testing/idle-lab.ts';
-import { sweep } from '#testing/sweep.ts';
+import { settled } from '#testing/app/idle-lab.ts';
+import { sweep } from '#testing/vitest/sweep.ts';
 import { describeScreen, labInFakePage, savedFile, SOURCES } from './page.ts';
 import { textOf } from './saved.ts';
 

@@ -14,7 +14,7 @@ import { addCuts } from '#kernel/cuts.ts';
 import { leaderOf } from '#kernel/plan.ts';
 import type { NodeId, Protocol } from '#model/protocol.ts';
 import { linkId } from '#model/world.ts';
-import { Draws } from '#testing/fault-schedules.ts';
+import { Draws } from '#testing/generators/fault-schedules.ts';
 
 /** Each is listed as often as it should be drawn. */
 const CLICKS = [

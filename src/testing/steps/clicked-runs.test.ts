@@ -14,7 +14,7 @@ import type { Repeated } from '#app/run/steps.ts';
 import { checksum } from '#kernel/replay.ts';
 import { print } from '#model/text.ts';
 import { plugins } from '#protocols/index.ts';
-import { sample } from '#testing/sample.ts';
+import { sample } from '#testing/vitest/sample.ts';
 import { clickedRun } from './clicked-run.ts';
 import { keepsMeaning } from './meaning.ts';
 

@@ -8,7 +8,7 @@ import { roundAt, runWithStop } from '#app/play/stepping/round-at.ts';
 import { tellConclusion } from '#app/play/stepping/told-conclusion.ts';
 import { signature } from '#app/share/signature.ts';
 import type { Round } from '#model/story/story.ts';
-import { settled } from '#testing/idle-lab.ts';
+import { settled } from '#testing/app/idle-lab.ts';
 
 export interface View {
   readonly cursor: number;

@@ -5,7 +5,7 @@
 import { startIntroduction } from '#app/learn/open/introduction.ts';
 import { Rng } from '#base/rng.ts';
 import { plugins } from '#protocols/index.ts';
-import { stubFrames } from '#testing/frames.ts';
+import { stubFrames } from '#testing/app/frames.ts';
 import { ACTIONS, CORE_SUBJECTS, type ActionName } from './actions.ts';
 import { readView } from './view.ts';
 import { openLab, Walker, type Counts } from './walker.ts';

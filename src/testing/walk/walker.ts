@@ -6,7 +6,7 @@ import { linkTo, openFragment } from '#app/site/address/address.ts';
 import type { LabState } from '#app/state.ts';
 import { plugins } from '#protocols/index.ts';
 import raft from '#protocols/raft/index.ts';
-import { idleLab } from '#testing/idle-lab.ts';
+import { idleLab } from '#testing/app/idle-lab.ts';
 import { compareViews, readView, type View } from './view.ts';
 
 /** How often each check was made. */

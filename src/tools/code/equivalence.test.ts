@@ -16,7 +16,7 @@ import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Trace } from '#model/trace.ts';
 import { plugins } from '#protocols/index.ts';
 import paxos from '#protocols/paxos/index.ts';
-import { sample } from '#testing/sample.ts';
+import { sample } from '#testing/vitest/sample.ts';
 import { openSaved } from '#testing/saved-runs/replayed.ts';
 import { savedIn } from '#testing/saved-runs/saved.ts';
 import { bundleServer } from './bundle.ts';

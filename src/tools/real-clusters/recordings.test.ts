@@ -8,7 +8,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { describe, expect, test } from 'vitest';
 import { withUncorrected } from '#model/corrections.ts';
 import { root } from '#setup/dependencies.mjs';
-import { runsAllCases } from '#testing/sample.ts';
+import { runsAllCases } from '#testing/vitest/sample.ts';
 import { findDifferences, runInLab, SEEDS } from './lab-run.ts';
 import { prepareJob, withSettings } from './prepare.ts';
 import { findMissingRequirement, runOnRealCluster } from './real-run.ts';

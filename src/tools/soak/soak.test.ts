@@ -4,8 +4,8 @@ import type { RandomTests } from '#model/random-test.ts';
 import { parsePlan } from '#model/text.ts';
 import ring from '#protocols/ring/index.ts';
 import sharded from '#protocols/sharded/index.ts';
-import { withThrowingCheck } from '#testing/planted-bug.ts';
-import { presetOf } from '#testing/scenario-run.ts';
+import { withThrowingCheck } from '#testing/checkers/planted-bug.ts';
+import { presetOf } from '#testing/runs/scenario-run.ts';
 import { listStages, soakSubject } from './soak.ts';
 
 const { scenario } = presetOf(ring, 'clockwise-write');

@@ -5,9 +5,9 @@ import { courseStrings } from '#app/learn/course/strings/en.ts';
 import type { Localized } from '#model/language.ts';
 import { plugins } from '#protocols/index.ts';
 import { raftIntroStrings } from '#protocols/raft/strings/en-guides-intro.ts';
-import '#testing/languages.ts';
-import { pairsIn } from '#testing/run-texts.ts';
-import { sweep } from '#testing/sweep.ts';
+import '#testing/languages/languages.ts';
+import { pairsIn } from '#testing/languages/run-texts.ts';
+import { sweep } from '#testing/vitest/sweep.ts';
 import { CHINESE } from './zh-text.ts';
 
 const placeholdersIn = (text: string): string => [...new Set(text.match(/\{[^{}]*\}/g))].toSorted().join();

@@ -14,10 +14,10 @@ import { clockScheduler } from '#kernel/schedule.ts';
 import { addLanguage } from '#model/language.ts';
 import { parsePlan } from '#model/text.ts';
 import { plugins } from '#protocols/index.ts';
-import { MARKED, markedTranslation, textsGiven } from '#testing/pseudo-language.ts';
-import { SeenTexts } from '#testing/seen-texts.ts';
-import { EVERYTHING } from '#testing/translation-inputs.ts';
-import { learnNames } from '#testing/untranslated.ts';
+import { MARKED, markedTranslation, textsGiven } from '#testing/languages/pseudo-language.ts';
+import { SeenTexts } from '#testing/languages/seen-texts.ts';
+import { EVERYTHING } from '#testing/languages/translation-inputs.ts';
+import { learnNames } from '#testing/languages/untranslated.ts';
 import { nowOf } from '#ui/run/now.ts';
 import { describeMoment } from '#ui/run/panels/why/describe-moment.ts';
 

@@ -2,7 +2,7 @@ import { createElement } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, test } from 'vitest';
 import twoPhase from '#protocols/two-phase/index.ts';
-import { playedBranch } from '#testing/played-branch.ts';
+import { playedBranch } from '#testing/runs/played-branch.ts';
 import { SentenceAt } from './SentenceAt.tsx';
 
 function render(text: string, id = 'all-or-nothing'): string {

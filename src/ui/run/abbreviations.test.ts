@@ -6,7 +6,7 @@ import type { Panel } from '#model/panels/panels.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { openingScenario } from '#model/scenario-preset.ts';
 import { plugins } from '#protocols/index.ts';
-import { playUntil, textsOf } from '#testing/run-texts.ts';
+import { playUntil, textsOf } from '#testing/languages/run-texts.ts';
 
 const CORE = ['raft', 'paxos', 'zab', 'two-phase', 'ring'];
 const MOST_EVENTS = 600;

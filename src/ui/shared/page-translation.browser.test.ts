@@ -4,7 +4,7 @@ import { createPortal, flushSync } from 'react-dom';
 import { createRoot, type Root } from 'react-dom/client';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import type { Lab } from '#app/lab.ts';
-import { findStaleTexts, TRANSLATORS } from '#testing/page-translators.ts';
+import { findStaleTexts, TRANSLATORS } from '#testing/languages/page-translators.ts';
 import { LazyPart } from './loading/lazy.tsx';
 import { tolerateTranslation } from './page-translation.ts';
 import { LabContext } from './use-lab.ts';

@@ -4,7 +4,7 @@ import { playOn } from '#app/run/simulate.ts';
 import { presetNamed } from '#model/scenario-preset.ts';
 import type { Scenario } from '#model/trace.ts';
 import { plugins } from '#protocols/index.ts';
-import { sweep } from '#testing/sweep.ts';
+import { sweep } from '#testing/vitest/sweep.ts';
 import { claimsContradictedAt } from './contradictions.ts';
 
 /** Lists the myths that a scenario disproves, using a seed that no card uses. */

@@ -14,9 +14,9 @@ import type { Guide } from '#model/story/guide.ts';
 import type { Language } from '#model/language.ts';
 import { plugins } from '#protocols/index.ts';
 import raft from '#protocols/raft/index.ts';
-import { pressOn } from '#testing/presses.ts';
-import { MARKED, markedTranslation } from '#testing/pseudo-language.ts';
-import { sweep } from '#testing/sweep.ts';
+import { pressOn } from '#testing/narration/presses.ts';
+import { MARKED, markedTranslation } from '#testing/languages/pseudo-language.ts';
+import { sweep } from '#testing/vitest/sweep.ts';
 import { COURSE } from './course.ts';
 import type { LessonPlayer } from './lesson-player.ts';
 

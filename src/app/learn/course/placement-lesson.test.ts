@@ -3,7 +3,7 @@ import { openFragment } from '#app/site/address/address.ts';
 import { StatsCalculator } from '#placement/lab/stats.ts';
 import { plugins } from '#protocols/index.ts';
 import raft from '#protocols/raft/index.ts';
-import { idleLab } from '#testing/idle-lab.ts';
+import { idleLab } from '#testing/app/idle-lab.ts';
 import { lessonFigureOf } from './placement-figure.ts';
 import { placementLesson, placementLessonLink } from './placement-status.ts';
 import { LESSON_PLAN, movedBy, optionsTrueOf, PLACEMENT_OPTIONS, placementKey } from './placement-lesson.ts';

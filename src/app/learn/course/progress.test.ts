@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { stubStorage } from '#testing/browser-storage.ts';
+import { stubStorage } from '#testing/app/browser-storage.ts';
 import { COURSE } from './course.ts';
 import { countCompleted, ProgressStore } from './progress.ts';
 

@@ -8,14 +8,14 @@ import { apply } from '#kernel/kernel.ts';
 import { replay } from '#kernel/replay.ts';
 import { parsePlan } from '#model/text.ts';
 import { plugins } from '#protocols/index.ts';
-import { randomTest } from '#testing/random-run.ts';
-import { sweep } from '#testing/sweep.ts';
+import { randomTest } from '#testing/generators/random-run.ts';
+import { sweep } from '#testing/vitest/sweep.ts';
 import { watchAttempt } from './attempt.ts';
 import { CHALLENGES } from './challenges.ts';
 import { lastSeq } from './exercise.ts';
 import { challengeNamed } from './link.ts';
 import { playOn } from '#app/run/simulate.ts';
-import { playManually } from '#testing/play-manually.ts';
+import { playManually } from '#testing/runs/play-manually.ts';
 
 async function attempt(id: string, lines: readonly string[], until = 4_000) {
   const exercise = await challengeNamed(plugins, id, 'en');

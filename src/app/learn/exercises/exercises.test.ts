@@ -16,7 +16,7 @@ import { explore } from '#ui/root/narration/exercise-buttons.ts';
 import { lastSeq, type ExerciseForm } from './exercise.ts';
 import { challengeNamed, encodeExercise } from './link.ts';
 import { playOn } from '#app/run/simulate.ts';
-import { playManually } from '#testing/play-manually.ts';
+import { playManually } from '#testing/runs/play-manually.ts';
 
 const frames: FrameRequestCallback[] = [];
 vi.stubGlobal('requestAnimationFrame', (frame: FrameRequestCallback) => frames.push(frame));

@@ -4,7 +4,7 @@ import { checkGoal } from '#checks/goals/syntax/names.ts';
 import { presetNamed } from '#model/scenario-preset.ts';
 import { plugins } from '#protocols/index.ts';
 import raft from '#protocols/raft/index.ts';
-import { sweep } from '#testing/sweep.ts';
+import { sweep } from '#testing/vitest/sweep.ts';
 import { reachedUntouched } from './exercise.ts';
 import { listOutcomes } from './outcomes.ts';
 import { playOn } from '#app/run/simulate.ts';

@@ -3,7 +3,7 @@ import { allRepairsAt } from '#app/play/faults/heal.ts';
 import { presetNamed } from '#model/scenario-preset.ts';
 import { parse } from '#model/text.ts';
 import raft from '#protocols/raft/index.ts';
-import { idleLab } from '#testing/idle-lab.ts';
+import { idleLab } from '#testing/app/idle-lab.ts';
 import { begunActions } from './attempt.ts';
 
 const [id, guide] = Object.entries((await raft.guides!()).en).find(([, { tasks }]) => tasks[0]?.solution === 'heal')!;

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Guide } from '#model/story/guide.ts';
 import { plugins } from '#protocols/index.ts';
-import { transcribe } from '#testing/guide-transcript.ts';
+import { transcribe } from '#testing/narration/guide-transcript.ts';
 import { pageNames } from '#ui/root/routes.ts';
 
 const LONGEST_SENTENCE = 20;

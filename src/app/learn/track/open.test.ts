@@ -6,7 +6,7 @@ import { openCodeFile, openExample, openSavedFile } from '#app/own/editor/open.t
 import { savedFiles } from '#app/own/editor/saved-files.ts';
 import { isTrackFile } from '#app/own/editor/track-file.ts';
 import { STARTING_CODE } from '#hosts/own/track.ts';
-import { closeBrowser, openTab, stubBrowser } from '#testing/editor-tabs.ts';
+import { closeBrowser, openTab, stubBrowser } from '#testing/app/editor-tabs.ts';
 import { assignTests, openStep, takeStartingCode } from './open.ts';
 
 beforeEach(() => void stubBrowser());

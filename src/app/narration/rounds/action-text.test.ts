@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import raft from '#protocols/raft/index.ts';
-import { scenarioBranch } from '#testing/scenario-branch.ts';
+import { scenarioBranch } from '#testing/runs/scenario-branch.ts';
 import { tellChoice } from './action-text.ts';
 import { loadVoice } from './voice.ts';
 

@@ -4,9 +4,9 @@ import { VIOLATIONS } from '#app/tool-pages/rule-lab/violations.ts';
 import { decodeLink } from '#app/share/codec.ts';
 import { listedScenarios, openingScenario } from '#model/scenario-preset.ts';
 import { plugins } from '#protocols/index.ts';
-import { sample } from '#testing/sample.ts';
-import { tell, tellScenario } from '#testing/story.ts';
-import { sweep } from '#testing/sweep.ts';
+import { sample } from '#testing/vitest/sample.ts';
+import { tell, tellScenario } from '#testing/narration/story.ts';
+import { sweep } from '#testing/vitest/sweep.ts';
 import { tellRun } from './tell-run.ts';
 
 const CORE = ['raft', 'paxos', 'zab', 'two-phase', 'ring'];

@@ -2,8 +2,8 @@ import { expect, test, vi } from 'vitest';
 import * as kernel from '#kernel/kernel.ts';
 import { parsePlan } from '#model/text.ts';
 import paxos from '#protocols/paxos/index.ts';
-import { presetOf } from '#testing/scenario-run.ts';
-import { tell } from '#testing/story.ts';
+import { presetOf } from '#testing/runs/scenario-run.ts';
+import { tell } from '#testing/narration/story.ts';
 
 /** A further line makes it a run of the user's own, which has no main event. */
 async function ballotsToldIn(id: string): Promise<readonly string[]> {

@@ -6,7 +6,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Round } from '#model/story/story.ts';
 import { plugins } from '#protocols/index.ts';
-import { commandLine } from '#testing/command-line.ts';
+import { commandLine } from '#testing/command-line/command-line.ts';
 
 /** The rounds of a run as the command line prints them. Semicolons separate the lines of the plan. */
 async function print(options: string, plan?: string, files: { [path: string]: string } = {}): Promise<string> {

@@ -26,9 +26,9 @@ import raft from '#protocols/raft/index.ts';
 import twoPhase from '#protocols/two-phase/index.ts';
 import zab from '#protocols/zab/index.ts';
 import { STORIES } from '#testing/clicks/inspect.ts';
-import { goTo, idleLab, settled } from '#testing/idle-lab.ts';
-import { presetOf } from '#testing/scenario-run.ts';
-import { tell } from '#testing/story.ts';
+import { goTo, idleLab, settled } from '#testing/app/idle-lab.ts';
+import { presetOf } from '#testing/runs/scenario-run.ts';
+import { tell } from '#testing/narration/story.ts';
 import { readingOf } from './stops.ts';
 
 const FIRST = 'election-and-write';

@@ -1,8 +1,8 @@
 /** @module-tag slow */
 import { expect, test } from 'vitest';
 import type { Lab } from '#app/lab.ts';
-import { goTo } from '#testing/idle-lab.ts';
-import { fromCard, openFirstStory } from '#testing/own-requests.ts';
+import { goTo } from '#testing/app/idle-lab.ts';
+import { fromCard, openFirstStory } from '#testing/own-protocols/own-requests.ts';
 import { tellBranch } from './tell-run.ts';
 
 async function press(lab: Lab, kind: 'read' | 'write', until: number) {

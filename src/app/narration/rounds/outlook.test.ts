@@ -11,7 +11,7 @@ import raft from '#protocols/raft/index.ts';
 import threePhase from '#protocols/three-phase/index.ts';
 import twoPhase from '#protocols/two-phase/index.ts';
 import zab from '#protocols/zab/index.ts';
-import { tell, tellScenario } from '#testing/story.ts';
+import { tell, tellScenario } from '#testing/narration/story.ts';
 
 const PLUGINS: { readonly [name: string]: ProtocolPlugin } = {
   raft,

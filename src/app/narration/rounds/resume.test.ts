@@ -11,7 +11,7 @@ import multiPaxos from '#protocols/multi-paxos/index.ts';
 import raft from '#protocols/raft/index.ts';
 import ring from '#protocols/ring/index.ts';
 import zab from '#protocols/zab/index.ts';
-import { tell } from '#testing/story.ts';
+import { tell } from '#testing/narration/story.ts';
 
 const SUBJECTS = { raft, zab, multiPaxos, ring };
 const WRITE_MS = 70;

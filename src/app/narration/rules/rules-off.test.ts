@@ -4,7 +4,7 @@ import { presetNamed } from '#model/scenario-preset.ts';
 import type { Scenario } from '#model/trace.ts';
 import { plugins } from '#protocols/index.ts';
 import raft from '#protocols/raft/index.ts';
-import { sweep } from '#testing/sweep.ts';
+import { sweep } from '#testing/vitest/sweep.ts';
 import { describeRulesOff, rulesOff } from './rules-off.ts';
 
 const NO_OP = 'noop-at-start';

@@ -7,9 +7,9 @@ import { parse, parsePlan, printPlan } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';
 import { plugins } from '#protocols/index.ts';
 import raft from '#protocols/raft/index.ts';
-import { playedBranch } from '#testing/played-branch.ts';
-import { sample } from '#testing/sample.ts';
-import { sweep } from '#testing/sweep.ts';
+import { playedBranch } from '#testing/runs/played-branch.ts';
+import { sample } from '#testing/vitest/sample.ts';
+import { sweep } from '#testing/vitest/sweep.ts';
 import { outcomeAt } from './outcome-at.ts';
 
 const outcomeOf = (branch: Branch) => outcomeAt(branch, branch.moments.length - 1, 'en');

@@ -9,7 +9,7 @@ import redisLock from '#protocols/redis-lock/index.ts';
 import ring from '#protocols/ring/index.ts';
 import rowLock from '#protocols/row-lock/index.ts';
 import twoPhase from '#protocols/two-phase/index.ts';
-import { playedBranch } from '#testing/played-branch.ts';
+import { playedBranch } from '#testing/runs/played-branch.ts';
 import { violatedAt, type Branch } from '#app/run/branch.ts';
 import { resultStateAt } from './client-result.ts';
 import { outcomeAt } from './outcome-at.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { codeErrorStrings } from '#hosts/own/strings/en-code-errors.ts';
 import type { Language } from '#model/language.ts';
-import { LANGUAGES } from '#testing/languages.ts';
+import { LANGUAGES } from '#testing/languages/languages.ts';
 import { translateCodeError } from './code-error-text.ts';
 
 type Text = string | ((...params: never[]) => string);

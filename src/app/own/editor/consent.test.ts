@@ -20,9 +20,9 @@ import {
   stubBrowser,
   typeAndRun,
   workerRequests,
-} from '#testing/editor-tabs.ts';
-import { counterSource } from '#testing/counter-source.ts';
-import { goTo } from '#testing/idle-lab.ts';
+} from '#testing/app/editor-tabs.ts';
+import { counterSource } from '#testing/own-protocols/counter-source.ts';
+import { goTo } from '#testing/app/idle-lab.ts';
 import { editorOf } from './editor.ts';
 import { openCodeFile, openExample, openOwnCode } from './open.ts';
 

@@ -1,6 +1,6 @@
 /** Tests that the editor never loses a text. */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { openTab, stubBrowser } from '#testing/editor-tabs.ts';
+import { openTab, stubBrowser } from '#testing/app/editor-tabs.ts';
 import { editorOf, type Editor } from './editor.ts';
 import { fillEmptyEditor, openCodeFile } from './open.ts';
 import { deleteFile, savedFile, savedFiles } from './saved-files.ts';

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { openFragment } from '#app/site/address/address.ts';
-import { answerQuestions, closeBrowser, openTab, stubBrowser } from '#testing/editor-tabs.ts';
+import { answerQuestions, closeBrowser, openTab, stubBrowser } from '#testing/app/editor-tabs.ts';
 import { textOf } from '#testing/saved-runs/saved.ts';
 
 const LINKS = textOf('code.txt')

@@ -4,8 +4,8 @@
  */
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { addLanguage } from '#model/language.ts';
-import { closeBrowser, openTab, stubBrowser } from '#testing/editor-tabs.ts';
-import { MARKED, markedTranslation, textOutsideMarks } from '#testing/pseudo-language.ts';
+import { closeBrowser, openTab, stubBrowser } from '#testing/app/editor-tabs.ts';
+import { MARKED, markedTranslation, textOutsideMarks } from '#testing/languages/pseudo-language.ts';
 import { editorOf, type Editor } from './editor.ts';
 import { openCodeFile } from './open.ts';
 import { runTests } from './tests.ts';

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { viewOf } from '#app/plugins/plugin-view.ts';
 import raft from '#protocols/raft/index.ts';
-import { idleLab } from '#testing/idle-lab.ts';
-import { presetOf } from '#testing/scenario-run.ts';
+import { idleLab } from '#testing/app/idle-lab.ts';
+import { presetOf } from '#testing/runs/scenario-run.ts';
 import { fateOf, isUndecided, marksToExplain } from './fate.ts';
 import { loadInquire } from './load-inquiry.ts';
 

@@ -5,7 +5,7 @@ import { traceUntil } from '#model/trace.ts';
 import raft from '#protocols/raft/index.ts';
 import zab from '#protocols/zab/index.ts';
 import { startedBranch } from '#testing/ask/built-states.ts';
-import { playVariation } from '#testing/golden-runs.ts';
+import { playVariation } from '#testing/runs/golden-runs.ts';
 import { branchToAsk, loadAsker } from './answer.ts';
 import { Inquiry } from './inquiry.ts';
 import { shownIn } from './witness-link.ts';

@@ -10,7 +10,7 @@ import paxos from '#protocols/paxos/index.ts';
 import raft from '#protocols/raft/index.ts';
 import twoPhase from '#protocols/two-phase/index.ts';
 import zab from '#protocols/zab/index.ts';
-import { goldenAsync, playVariation } from '#testing/golden-runs.ts';
+import { goldenAsync, playVariation } from '#testing/runs/golden-runs.ts';
 import { branchToAsk, loadAsker, type Asker } from './answer.ts';
 import { phraseText, type Inquiry } from './inquiry.ts';
 import { shownIn } from './witness-link.ts';

@@ -1,6 +1,6 @@
 /** @module-tag slow */
 import { expect, test } from 'vitest';
-import { endingOf, playComparison, printEnding } from '#testing/compared-runs.ts';
+import { endingOf, playComparison, printEnding } from '#testing/narration/compared-runs.ts';
 import { comparisonOf } from './comparison-status.ts';
 import { concludePair } from './ending.ts';
 import { mapPair } from './pair.ts';

@@ -5,7 +5,7 @@ import { firstBranch } from '#app/run/branch.ts';
 import { replayInSlices } from '#app/run/replay-in-slices.ts';
 import { assemble } from '#app/share/scenario.ts';
 import ring from '#protocols/ring/index.ts';
-import { sample } from '#testing/sample.ts';
+import { sample } from '#testing/vitest/sample.ts';
 import { openSaved } from '#testing/saved-runs/replayed.ts';
 import { savedIn, type Saved } from '#testing/saved-runs/saved.ts';
 import { findPassingRerun } from './lab-bug.ts';

@@ -8,8 +8,8 @@ import { controllerOf } from '#app/play/stepping/controller.ts';
 import { openingScenario } from '#model/scenario-preset.ts';
 import { parse } from '#model/text.ts';
 import raft from '#protocols/raft/index.ts';
-import { branchOf, playToConclusion, submitStep } from '#testing/edited-steps.ts';
-import { idleLab } from '#testing/idle-lab.ts';
+import { branchOf, playToConclusion, submitStep } from '#testing/app/edited-steps.ts';
+import { idleLab } from '#testing/app/idle-lab.ts';
 
 const { scenario } = openingScenario(raft);
 const setTimeoutTo = (lab: Lab, electionTimeout: number) =>

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Round } from '#model/story/story.ts';
 import twoPhase from '#protocols/two-phase/index.ts';
-import { playedBranch } from '#testing/played-branch.ts';
+import { playedBranch } from '#testing/runs/played-branch.ts';
 import { defaultRange } from './default-range.ts';
 
 const branch = playedBranch(twoPhase, 'all-or-nothing', { until: 0 });

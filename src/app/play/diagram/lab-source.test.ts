@@ -2,9 +2,9 @@ import { expect, test } from 'vitest';
 import { beginScenario } from '#app/play/scenarios/open-scenario.ts';
 import { controllerOf } from '#app/play/stepping/controller.ts';
 import raft from '#protocols/raft/index.ts';
-import { idleLab } from '#testing/idle-lab.ts';
-import { pressOn } from '#testing/presses.ts';
-import { presetOf } from '#testing/scenario-run.ts';
+import { idleLab } from '#testing/app/idle-lab.ts';
+import { pressOn } from '#testing/narration/presses.ts';
+import { presetOf } from '#testing/runs/scenario-run.ts';
 import { loadLabSource } from './lab-source.ts';
 import { layOut } from './layout/layout.ts';
 

@@ -3,7 +3,7 @@ import type { ProtocolPlugin } from '#model/plugin.ts';
 import { parsePlan } from '#model/text.ts';
 import raft from '#protocols/raft/index.ts';
 import recovery from '#protocols/recovery/index.ts';
-import { idleLab } from '#testing/idle-lab.ts';
+import { idleLab } from '#testing/app/idle-lab.ts';
 import { nodeFaults } from './faults.ts';
 
 async function diskFaultsAfter(plugin: ProtocolPlugin, plan: string): Promise<readonly string[]> {

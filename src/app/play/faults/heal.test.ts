@@ -10,7 +10,7 @@ import type { Round } from '#model/story/story.ts';
 import { parse, print } from '#model/text.ts';
 import type { Network, World } from '#model/world.ts';
 import raft from '#protocols/raft/index.ts';
-import { goTo, idleLab } from '#testing/idle-lab.ts';
+import { goTo, idleLab } from '#testing/app/idle-lab.ts';
 import { healChoices } from './heal.ts';
 
 const worldOf = (lab: Lab): World => momentOf(lab.store.getState()).world;

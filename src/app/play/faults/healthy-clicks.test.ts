@@ -10,7 +10,7 @@ import type { Choice } from '#model/choice.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Scenario } from '#model/trace.ts';
 import { plugins } from '#protocols/index.ts';
-import { sample } from '#testing/sample.ts';
+import { sample } from '#testing/vitest/sample.ts';
 import { serverActions } from './server-actions.ts';
 
 const REQUESTS = ['write', 'read', 'propose', 'transact', 'lock', 'fetch', 'post', 'upload'];

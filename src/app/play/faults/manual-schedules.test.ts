@@ -14,7 +14,7 @@ import type { Scenario } from '#model/trace.ts';
 import raft from '#protocols/raft/index.ts';
 import type { ServerState } from '#protocols/raft/node/state.ts';
 import zab from '#protocols/zab/index.ts';
-import { idleLab } from '#testing/idle-lab.ts';
+import { idleLab } from '#testing/app/idle-lab.ts';
 import { nodeFaults, packetFaults, type Fault, type FaultId } from './faults.ts';
 
 async function open(plugin: ProtocolPlugin, time: number, changes: Partial<Scenario> = {}) {

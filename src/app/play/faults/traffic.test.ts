@@ -23,10 +23,10 @@ import { servers } from '#protocols/shared/kit/scenarios/scenario-spec.ts';
 import twoPhase from '#protocols/two-phase/index.ts';
 import type { ServerState } from '#protocols/two-phase/node/state.ts';
 import zab from '#protocols/zab/index.ts';
-import { planOutcome } from '#testing/plan-outcome.ts';
-import { playedBranch } from '#testing/played-branch.ts';
-import { presetOf } from '#testing/scenario-run.ts';
-import { sweep } from '#testing/sweep.ts';
+import { planOutcome } from '#testing/runs/plan-outcome.ts';
+import { playedBranch } from '#testing/runs/played-branch.ts';
+import { presetOf } from '#testing/runs/scenario-run.ts';
+import { sweep } from '#testing/vitest/sweep.ts';
 import { repairsOf } from './faults.ts';
 import { routeTraffic, serverActions } from './server-actions.ts';
 

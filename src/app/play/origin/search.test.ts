@@ -16,7 +16,7 @@ import type { ServerDurable } from '#protocols/raft/node/state.ts';
 import { ballotLabel } from '#protocols/shared/ballots/node/ballot.ts';
 import { randomRun } from '#testing/ask/random-states.ts';
 import * as states from '#testing/origin/states.ts';
-import { sample } from '#testing/sample.ts';
+import { sample } from '#testing/vitest/sample.ts';
 import { recordOrigin } from './director.ts';
 import { markOrigin } from './shown-origin.ts';
 import { checkOrigin } from './verdict.ts';

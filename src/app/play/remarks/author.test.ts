@@ -11,10 +11,10 @@ import { printRemark, REMARK_LIMITS } from '#app/share/remark-lines.ts';
 import { openFragment } from '#app/site/address/address.ts';
 import { parse } from '#model/text.ts';
 import { plugins } from '#protocols/index.ts';
-import { stubStorage } from '#testing/browser-storage.ts';
-import { stubFrames } from '#testing/frames.ts';
-import { DISARMED_TEXT, HOSTILE_TEXT, TWO_RUNS } from '#testing/handouts.ts';
-import { openForm, remarksOf, settledHandout, stepTo, writeRemarks } from '#testing/remarks.ts';
+import { stubStorage } from '#testing/app/browser-storage.ts';
+import { stubFrames } from '#testing/app/frames.ts';
+import { DISARMED_TEXT, HOSTILE_TEXT, TWO_RUNS } from '#testing/app/handouts.ts';
+import { openForm, remarksOf, settledHandout, stepTo, writeRemarks } from '#testing/app/remarks.ts';
 import { readView } from '#testing/walk/view.ts';
 import { openLab, openLinkOf } from '#testing/walk/walker.ts';
 import {

@@ -7,9 +7,9 @@ import { leaderOf } from '#kernel/plan.ts';
 import { openingScenario } from '#model/scenario-preset.ts';
 import { parse, print } from '#model/text.ts';
 import { plugins } from '#protocols/index.ts';
-import { settled } from '#testing/idle-lab.ts';
-import { fromCard, fromDialog, openFirstStory, resultOf } from '#testing/own-requests.ts';
-import { pressOn } from '#testing/presses.ts';
+import { settled } from '#testing/app/idle-lab.ts';
+import { fromCard, fromDialog, openFirstStory, resultOf } from '#testing/own-protocols/own-requests.ts';
+import { pressOn } from '#testing/narration/presses.ts';
 import { offeredExamples } from './defaults.ts';
 import { findOtherLeaders } from './other-leaders.ts';
 

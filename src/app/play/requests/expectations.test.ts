@@ -14,9 +14,16 @@ import { heldFor } from '#model/detours.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { contactsOf, runningAmong } from '#model/reach.ts';
 import { parse, print } from '#model/text.ts';
-import { goTo, settled } from '#testing/idle-lab.ts';
-import { fromCard, fromDialog, fromSearch, openFirstStory, resultOf, type Variant } from '#testing/own-requests.ts';
-import { sample } from '#testing/sample.ts';
+import { goTo, settled } from '#testing/app/idle-lab.ts';
+import {
+  fromCard,
+  fromDialog,
+  fromSearch,
+  openFirstStory,
+  resultOf,
+  type Variant,
+} from '#testing/own-protocols/own-requests.ts';
+import { sample } from '#testing/vitest/sample.ts';
 
 /** Whether servers that reach each other can serve a write. */
 type IsEnough = (side: readonly NodeId[], members: readonly NodeId[]) => boolean;

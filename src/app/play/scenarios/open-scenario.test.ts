@@ -1,12 +1,12 @@
 /** Every released scenario name still opens either that scenario or its replacement. */
 import { InPlaceHost } from '#hosts/nodes/in-place-host.ts';
 import { plugins } from '#protocols/index.ts';
-import { namesOf } from '#testing/scenario-run.ts';
+import { namesOf } from '#testing/runs/scenario-run.ts';
 import { savedIn } from '#testing/saved-runs/saved.ts';
-import { sweep } from '#testing/sweep.ts';
+import { sweep } from '#testing/vitest/sweep.ts';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { Lab } from '#app/lab.ts';
-import { sample } from '#testing/sample.ts';
+import { sample } from '#testing/vitest/sample.ts';
 import { openScenario } from './open-scenario.ts';
 
 beforeEach(() => vi.stubGlobal('requestAnimationFrame', () => 0));

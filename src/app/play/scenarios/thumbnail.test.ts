@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { replay } from '#kernel/replay.ts';
 import type { ScenarioPreset } from '#model/scenario-preset.ts';
 import raft from '#protocols/raft/index.ts';
-import { gossipPlugin } from '#testing/gossip-plugin.ts';
+import { gossipPlugin } from '#testing/toy-protocols/gossip-plugin.ts';
 import { Thumbnail } from './thumbnail.ts';
 
 const preset: ScenarioPreset = raft.scenarios.find(({ id }) => id === 'leader-crash')!;

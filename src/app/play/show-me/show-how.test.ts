@@ -11,7 +11,7 @@ import { linkTo, openFragment } from '#app/site/address/address.ts';
 import { momentOf } from '#app/state.ts';
 import { plugins } from '#protocols/index.ts';
 import type { ServerDurable } from '#protocols/raft/node/state.ts';
-import { idleLab } from '#testing/idle-lab.ts';
+import { idleLab } from '#testing/app/idle-lab.ts';
 import { scenarioOf } from '#testing/origin/states.ts';
 import { showHow } from './show-how.ts';
 import { backToQuestion, dropQuestion } from './show-me.ts';

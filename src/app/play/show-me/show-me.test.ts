@@ -11,8 +11,8 @@ import { controllerOf } from '#app/play/stepping/controller.ts';
 import { signature } from '#app/share/signature.ts';
 import { momentOf } from '#app/state.ts';
 import { plugins } from '#protocols/index.ts';
-import { idleLab, settled } from '#testing/idle-lab.ts';
-import { presetOf } from '#testing/scenario-run.ts';
+import { idleLab, settled } from '#testing/app/idle-lab.ts';
+import { presetOf } from '#testing/runs/scenario-run.ts';
 import { backToQuestion, countPresses, dropQuestion, showMe } from './show-me.ts';
 
 const search = startSearching(() => {

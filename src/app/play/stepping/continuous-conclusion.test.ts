@@ -13,8 +13,8 @@ import etcdLock from '#protocols/etcd-lock/index.ts';
 import raft from '#protocols/raft/index.ts';
 import ring from '#protocols/ring/index.ts';
 import twoPhase from '#protocols/two-phase/index.ts';
-import { FRAME_MS, openStory, playFrames, stubFrames } from '#testing/frames.ts';
-import { goTo, settled } from '#testing/idle-lab.ts';
+import { FRAME_MS, openStory, playFrames, stubFrames } from '#testing/app/frames.ts';
+import { goTo, settled } from '#testing/app/idle-lab.ts';
 import { controllerOf } from './controller.ts';
 import { toggleTraffic } from './traffic-toggle.ts';
 

@@ -19,10 +19,10 @@ import zab from '#protocols/zab/index.ts';
 import { finaleOf } from '#testing/clicks/experiments.ts';
 import { playStory } from '#testing/clicks/inspect.ts';
 import { act, openStory, switchOff, type Leg } from '#testing/clicks/visit.ts';
-import { idleLab } from '#testing/idle-lab.ts';
-import { pressOn } from '#testing/presses.ts';
-import { sample } from '#testing/sample.ts';
-import { presetOf } from '#testing/scenario-run.ts';
+import { idleLab } from '#testing/app/idle-lab.ts';
+import { pressOn } from '#testing/narration/presses.ts';
+import { sample } from '#testing/vitest/sample.ts';
+import { presetOf } from '#testing/runs/scenario-run.ts';
 import { controllerOf } from './controller.ts';
 
 const pointOf = ({ story, branch, stops }: Leg, seq = stops.at(-1)!) => story.reading.point(branch, seq)?.text;

@@ -8,9 +8,9 @@ import { beginScenario } from '#app/play/scenarios/open-scenario.ts';
 import { goalTest } from '#checks/goals/goals.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { plugins } from '#protocols/index.ts';
-import { idleLab } from '#testing/idle-lab.ts';
-import { pressesOf, pressOn } from '#testing/presses.ts';
-import { presetOf } from '#testing/scenario-run.ts';
+import { idleLab } from '#testing/app/idle-lab.ts';
+import { pressesOf, pressOn } from '#testing/narration/presses.ts';
+import { presetOf } from '#testing/runs/scenario-run.ts';
 import { controllerOf } from './controller.ts';
 
 const CORE = ['raft', 'paxos', 'zab', 'two-phase', 'ring'];

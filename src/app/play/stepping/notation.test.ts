@@ -12,9 +12,9 @@ import { mainPanelOf } from '#model/panels/main-panel.ts';
 import { parse, parsePlan } from '#model/text.ts';
 import { plugins } from '#protocols/index.ts';
 import raft from '#protocols/raft/index.ts';
-import { playedBranch } from '#testing/played-branch.ts';
-import { playUntil } from '#testing/run-texts.ts';
-import { sample } from '#testing/sample.ts';
+import { playedBranch } from '#testing/runs/played-branch.ts';
+import { playUntil } from '#testing/languages/run-texts.ts';
+import { sample } from '#testing/vitest/sample.ts';
 import { explainEvent, explainRound } from './why.ts';
 
 const NOTATION = /c\d\.\d|\bClientRe(quest|ply|gistered)|RegisterClient|\bcycle [a-z]\b(?! )|\{"/;

@@ -4,7 +4,7 @@ import type { Reading } from '#app/narration/rounds/reading.ts';
 import { cutAfter } from '#app/run/branch.ts';
 import type { Round } from '#model/story/story.ts';
 import raft from '#protocols/raft/index.ts';
-import { playedBranch } from '#testing/played-branch.ts';
+import { playedBranch } from '#testing/runs/played-branch.ts';
 import { foldBefore, groupRounds, pressAfter, pressBefore, type Folding } from './presses.ts';
 
 const branch = playedBranch(raft, 'new-leader');

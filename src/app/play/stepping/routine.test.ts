@@ -3,10 +3,10 @@ import { expect, test } from 'vitest';
 import { readingOf } from '#app/narration/rounds/stops.ts';
 import { parse } from '#model/text.ts';
 import { plugins } from '#protocols/index.ts';
-import { openStory } from '#testing/frames.ts';
-import { goldenAsync, playVariation } from '#testing/golden-runs.ts';
-import { goTo, settled } from '#testing/idle-lab.ts';
-import { pressesOf } from '#testing/presses.ts';
+import { openStory } from '#testing/app/frames.ts';
+import { goldenAsync, playVariation } from '#testing/runs/golden-runs.ts';
+import { goTo, settled } from '#testing/app/idle-lab.ts';
+import { pressesOf } from '#testing/narration/presses.ts';
 import { endsFold, isRoutine } from './routine.ts';
 
 const load = (subject: string) => plugins.find(({ name }) => name === subject)!.load();

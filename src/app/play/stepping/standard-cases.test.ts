@@ -9,8 +9,8 @@ import raft from '#protocols/raft/index.ts';
 import threePhase from '#protocols/three-phase/index.ts';
 import twoPhase from '#protocols/two-phase/index.ts';
 import zab from '#protocols/zab/index.ts';
-import { pressesOf } from '#testing/presses.ts';
-import { tellScenario } from '#testing/story.ts';
+import { pressesOf } from '#testing/narration/presses.ts';
+import { tellScenario } from '#testing/narration/story.ts';
 
 test.each([
   ['one-write', multiPaxos],

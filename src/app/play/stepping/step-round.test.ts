@@ -7,9 +7,9 @@ import { momentOf } from '#app/state.ts';
 import { parse } from '#model/text.ts';
 import { plugins } from '#protocols/index.ts';
 import raft from '#protocols/raft/index.ts';
-import { idleLab, settled } from '#testing/idle-lab.ts';
-import { presetOf } from '#testing/scenario-run.ts';
-import { tellScenario } from '#testing/story.ts';
+import { idleLab, settled } from '#testing/app/idle-lab.ts';
+import { presetOf } from '#testing/runs/scenario-run.ts';
+import { tellScenario } from '#testing/narration/story.ts';
 import { controllerOf } from './controller.ts';
 import { nextRound, previousRound } from './step-round.ts';
 

@@ -7,8 +7,8 @@ import { LIMITS } from '#model/world.ts';
 import { plugins } from '#protocols/index.ts';
 import multiPaxos from '#protocols/multi-paxos/index.ts';
 import raft from '#protocols/raft/index.ts';
-import { openStory, stubFrames } from '#testing/frames.ts';
-import { goTo, settled } from '#testing/idle-lab.ts';
+import { openStory, stubFrames } from '#testing/app/frames.ts';
+import { goTo, settled } from '#testing/app/idle-lab.ts';
 import { controllerOf } from './controller.ts';
 import { isPlayingRounds } from './play-rounds.ts';
 

@@ -9,9 +9,9 @@ import raft from '#protocols/raft/index.ts';
 import ring from '#protocols/ring/index.ts';
 import twoPhase from '#protocols/two-phase/index.ts';
 import zab from '#protocols/zab/index.ts';
-import { presetOf } from '#testing/scenario-run.ts';
-import { nodesIn, tellScenario } from '#testing/story.ts';
-import { sweep } from '#testing/sweep.ts';
+import { presetOf } from '#testing/runs/scenario-run.ts';
+import { nodesIn, tellScenario } from '#testing/narration/story.ts';
+import { sweep } from '#testing/vitest/sweep.ts';
 import { loadVoice } from '#app/narration/rounds/voice.ts';
 import { explainEvent, explainRound } from './why.ts';
 

@@ -20,8 +20,8 @@ import {
   listedRows,
   playToConclusion,
   submitStep,
-} from '#testing/edited-steps.ts';
-import { goTo, idleLab, settled } from '#testing/idle-lab.ts';
+} from '#testing/app/edited-steps.ts';
+import { goTo, idleLab, settled } from '#testing/app/idle-lab.ts';
 import { openLinkOf } from '#testing/walk/walker.ts';
 import { canEditSteps } from '#app/play/compare/step-access.ts';
 import { repeatSteps } from './edit.ts';

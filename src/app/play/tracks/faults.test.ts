@@ -3,7 +3,7 @@ import { apply } from '#kernel/kernel.ts';
 import { play } from '#kernel/replay.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
 import { parse } from '#model/text.ts';
-import { toy, toyScenario } from '#testing/toy.ts';
+import { toy, toyScenario } from '#testing/toy-protocols/toy.ts';
 import { flagOf } from './faults.ts';
 
 const scenario = toyScenario();

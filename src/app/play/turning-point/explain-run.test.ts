@@ -17,7 +17,7 @@ import raft from '#protocols/raft/index.ts';
 import ring from '#protocols/ring/index.ts';
 import twoPhase from '#protocols/two-phase/index.ts';
 import zab from '#protocols/zab/index.ts';
-import { ALL_ROUNDS, runExperiment, type Step } from '#testing/experiment.ts';
+import { ALL_ROUNDS, runExperiment, type Step } from '#testing/narration/experiment.ts';
 import { explainRun } from './explain-run.ts';
 
 async function explain(plugin: ProtocolPlugin, ...steps: readonly Step[]): Promise<ToldRun> {

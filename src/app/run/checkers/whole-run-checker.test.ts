@@ -9,7 +9,7 @@ import raft from '#protocols/raft/index.ts';
 import { cutAfter, extend, firstBranch, violatedAt, type Branch } from '#app/run/branch.ts';
 import { assemble } from '#app/share/scenario.ts';
 import { orderAt, verdictAt } from '#app/narration/verdicts/verdict.ts';
-import { eventually } from '#testing/eventually.ts';
+import { eventually } from '#testing/vitest/eventually.ts';
 import { WholeRunChecker } from './whole-run-checker.ts';
 
 /**

@@ -2,7 +2,7 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { provideTranslations } from '#app/screen/languages.ts';
 import { languageFor } from '#app/screen/preferences.ts';
 import { DEFAULT_PREFERENCES } from '#app/state.ts';
-import '#testing/languages.ts';
+import '#testing/languages/languages.ts';
 import { translations } from '#translations/index.ts';
 import { loadFirstLanguage, splitLanguage } from './link-language.ts';
 

@@ -16,7 +16,7 @@ import { addressInManual } from '#model/manual.ts';
 import { traceUntil } from '#model/trace.ts';
 import { plugins } from '#protocols/index.ts';
 import raft from '#protocols/raft/index.ts';
-import { sweep } from '#testing/sweep.ts';
+import { sweep } from '#testing/vitest/sweep.ts';
 
 const { scenario } = raft.scenarios[0]!;
 const VALUES = ['a_', 'a.', 'a*', '~a~', 'a!', "a'", 'f(x', ':)', 'a, b?'];

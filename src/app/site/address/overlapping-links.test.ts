@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import type { PluginSource, ProtocolPlugin } from '#model/plugin.ts';
 import paxos from '#protocols/paxos/index.ts';
 import raft from '#protocols/raft/index.ts';
-import { goTo, idleLab } from '#testing/idle-lab.ts';
+import { goTo, idleLab } from '#testing/app/idle-lab.ts';
 import { linkTo, openFragment } from './address.ts';
 
 async function linkAt(plugin: ProtocolPlugin, ms: number): Promise<string> {

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { InPlaceHost } from '#hosts/nodes/in-place-host.ts';
 import { plugins } from '#protocols/index.ts';
-import { eventually } from '#testing/eventually.ts';
+import { eventually } from '#testing/vitest/eventually.ts';
 import { syncAddress } from './sync-address.ts';
 import { Lab } from '#app/lab.ts';
 

@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import { extend, firstBranch } from '#app/run/branch.ts';
 import { play } from '#kernel/replay.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
-import { gossipPlugin, gossipSource } from '#testing/gossip-plugin.ts';
-import { gossipScenario } from '#testing/gossip.ts';
+import { gossipPlugin, gossipSource } from '#testing/toy-protocols/gossip-plugin.ts';
+import { gossipScenario } from '#testing/toy-protocols/gossip.ts';
 import { exportRun, exportNames } from './export-run.ts';
 
 test('a branch can be exported in every format that its protocol supports', async () => {

@@ -12,7 +12,7 @@ import { parseMillis, parsePlan } from '#model/text.ts';
 import { DEFAULT_NETWORK, type Scenario } from '#model/trace.ts';
 import type { Moment } from '#model/world.ts';
 import { plugins } from '#protocols/index.ts';
-import { golden, type Answer } from '#testing/datadriven.ts';
+import { golden, type Answer } from '#testing/vitest/datadriven.ts';
 import { runOf, type Run } from './events.ts';
 import { formats } from './formats.ts';
 

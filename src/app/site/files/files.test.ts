@@ -2,7 +2,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { reportJson } from '#checks/measure/export.ts';
-import { reportOf, smallStoreTest } from '#testing/load-tests.ts';
+import { reportOf, smallStoreTest } from '#testing/app/load-tests.ts';
 import { explainUnopenable, fileKindOf } from './files.ts';
 
 const SHARED = '../shared/histories';

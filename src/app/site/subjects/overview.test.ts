@@ -6,7 +6,7 @@ import { runToEnd } from '#base/run-to-end.ts';
 import type { Goal } from '#model/story/guide.ts';
 import { traceUntil } from '#model/trace.ts';
 import { plugins } from '#protocols/index.ts';
-import { presetOf } from '#testing/scenario-run.ts';
+import { presetOf } from '#testing/runs/scenario-run.ts';
 import {
   OVERVIEW_PROTOCOLS,
   OVERVIEW_SCENARIOS,

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { linkToHandout } from '#app/share/handout-link.ts';
 import { writeWebPage } from '#app/share/web-page-html.ts';
-import { DISARMED_TEXT, handoutFrom, HOSTILE_TEXT, TWO_RUNS } from '#testing/handouts.ts';
+import { DISARMED_TEXT, handoutFrom, HOSTILE_TEXT, TWO_RUNS } from '#testing/app/handouts.ts';
 import { chooseTemplate } from './choose-template.ts';
 import { summariseHandout } from './handout-summary.ts';
 

@@ -1,7 +1,7 @@
 import { afterEach, expect, test, vi } from 'vitest';
 import { fuzzerInPlace } from '#hosts/fuzz/in-place.ts';
 import paxos from '#protocols/paxos/index.ts';
-import { withThrowingCheck } from '#testing/planted-bug.ts';
+import { withThrowingCheck } from '#testing/checkers/planted-bug.ts';
 import { startFuzzing } from './fuzzing.ts';
 import { jobResults } from './job-results.ts';
 import type { Job } from './job.ts';

@@ -5,8 +5,8 @@ import { AUDIT } from '#checks/audit-requests.ts';
 import { Run } from '#checks/fuzz/run.ts';
 import { clockScheduler, scriptScheduler } from '#kernel/schedule.ts';
 import { plugins } from '#protocols/index.ts';
-import { sample } from '#testing/sample.ts';
-import { sweep } from '#testing/sweep.ts';
+import { sample } from '#testing/vitest/sample.ts';
+import { sweep } from '#testing/vitest/sweep.ts';
 import { tellFinding } from './tell-finding.ts';
 
 async function openRun(fragment: string) {

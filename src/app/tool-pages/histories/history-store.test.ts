@@ -1,6 +1,6 @@
 import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import type { Lab } from '#app/lab.ts';
-import { stubStorage } from '#testing/browser-storage.ts';
+import { stubStorage } from '#testing/app/browser-storage.ts';
 import {
   historyOf,
   checkAgain,

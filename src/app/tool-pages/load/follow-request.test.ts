@@ -5,7 +5,7 @@ import type { OpenHost } from '#app/run/run.ts';
 import { InPlaceHost } from '#hosts/nodes/in-place-host.ts';
 import type { WrongAnswer } from '#model/load/load.ts';
 import store from '#protocols/store/index.ts';
-import { reportOf, smallStoreTest } from '#testing/load-tests.ts';
+import { reportOf, smallStoreTest } from '#testing/app/load-tests.ts';
 import { followed, followRequest } from './follow-request.ts';
 import type { RunSpec } from './load-test.ts';
 

@@ -9,8 +9,8 @@ import type { Scenario } from '#model/trace.ts';
 import balancer from '#protocols/balancer/index.ts';
 import store from '#protocols/store/index.ts';
 import { storeScenario } from '#protocols/store/scenarios/scenarios.ts';
-import { balancerScenario } from '#testing/balancer-run.ts';
-import { countBetween, measuredRun } from '#testing/measured-run.ts';
+import { balancerScenario } from '#testing/subjects/balancer-run.ts';
+import { countBetween, measuredRun } from '#testing/runs/measured-run.ts';
 import { errorsLabel, outagesOf } from './chart-labels.ts';
 import { summariseSecond } from './second-summary.ts';
 

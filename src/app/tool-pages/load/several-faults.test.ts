@@ -15,8 +15,8 @@ import type { Scenario } from '#model/trace.ts';
 import balancer from '#protocols/balancer/index.ts';
 import store from '#protocols/store/index.ts';
 import { storeScenario } from '#protocols/store/scenarios/scenarios.ts';
-import { balancerScenario } from '#testing/balancer-run.ts';
-import { measuredRun } from '#testing/measured-run.ts';
+import { balancerScenario } from '#testing/subjects/balancer-run.ts';
+import { measuredRun } from '#testing/runs/measured-run.ts';
 
 const UNTIL_MS = 10_000;
 const LOAD = { loop: 'open', rate: 40, clientTimeout: 1_000 };

@@ -7,7 +7,7 @@ import { CheckedRun } from '#checks/measure/checked-run.ts';
 import type { LiveAction, PictureNode, SystemPicture } from '#model/load/live-picture.ts';
 import balancer from '#protocols/balancer/index.ts';
 import store from '#protocols/store/index.ts';
-import { reportOf, smallLoadTest, smallStoreTest } from '#testing/load-tests.ts';
+import { reportOf, smallLoadTest, smallStoreTest } from '#testing/app/load-tests.ts';
 import { designOf, withComparedDesign, withDesign } from './designs.ts';
 import { describeChoice, withFault } from './fault-plan.ts';
 import { decodeLoadTest, encodeLoadTest } from './load-link.ts';

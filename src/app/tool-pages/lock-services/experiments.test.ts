@@ -4,9 +4,9 @@ import { Run } from '#checks/fuzz/run.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { plugins } from '#protocols/index.ts';
-import { sweep } from '#testing/sweep.ts';
+import { sweep } from '#testing/vitest/sweep.ts';
 import { expect, test } from 'vitest';
-import { sample } from '#testing/sample.ts';
+import { sample } from '#testing/vitest/sample.ts';
 import { DEBATE } from './debate.ts';
 import {
   EXPERIMENT_IDS,

@@ -1,8 +1,8 @@
 /** Each classic locking bug has a scenario, which is run here with and without the relevant rule. */
 import { expect, test } from 'vitest';
 import { plugins } from '#protocols/index.ts';
-import { notesIn, replayScenario } from '#testing/scenario-run.ts';
-import { sweep } from '#testing/sweep.ts';
+import { notesIn, replayScenario } from '#testing/runs/scenario-run.ts';
+import { sweep } from '#testing/vitest/sweep.ts';
 
 const MENU = `
   row-lock paused-holder fence-writes

@@ -2,12 +2,12 @@
  * Tests how the lock chart shows readers, uncertain holders and watches, on the services that have them.
  * @module-tag slow
  */
-import { sweep } from '#testing/sweep.ts';
+import { sweep } from '#testing/vitest/sweep.ts';
 import { expect, test } from 'vitest';
 import type { LockPanel } from '#model/panels/panels.ts';
 import { parsePlan } from '#model/text.ts';
 import { plugins } from '#protocols/index.ts';
-import { lockPictures } from '#testing/lock-picture.ts';
+import { lockPictures } from '#testing/subjects/lock-picture.ts';
 
 async function pictureOf(service: string, time: number, plan: readonly string[]) {
   const plugin = await plugins.find(({ name }) => name === service)!.load();

@@ -8,7 +8,7 @@ import { checkMoment, initialCheckState } from '#checks/properties.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
 import type { Moment } from '#model/world.ts';
 import { plugins } from '#protocols/index.ts';
-import { commandLine } from '#testing/command-line.ts';
+import { commandLine } from '#testing/command-line/command-line.ts';
 import { describe, expect, test } from 'vitest';
 import type { LockService } from './experiments.ts';
 import { momentsOf } from '#app/tool-pages/experiments/suite.ts';

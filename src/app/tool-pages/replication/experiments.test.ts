@@ -4,9 +4,9 @@ import { outcomeAt } from '#app/narration/verdicts/outcome-at.ts';
 import { runToEnd } from '#base/run-to-end.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { plugins } from '#protocols/index.ts';
-import { playedBranch } from '#testing/played-branch.ts';
-import { sample } from '#testing/sample.ts';
-import { sweep } from '#testing/sweep.ts';
+import { playedBranch } from '#testing/runs/played-branch.ts';
+import { sample } from '#testing/vitest/sample.ts';
+import { sweep } from '#testing/vitest/sweep.ts';
 import { EXPERIMENT_IDS, EXPERIMENTS, protocolOf, SYSTEMS, type ExperimentId } from './experiments.ts';
 import { replicationSuite } from './suite.ts';
 

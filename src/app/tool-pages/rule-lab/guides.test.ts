@@ -9,9 +9,9 @@ import { decodeLink } from '#app/share/codec.ts';
 import type { Branch } from '#app/run/branch.ts';
 import type { Stop } from '#model/story/guide.ts';
 import { plugins } from '#protocols/index.ts';
-import { sweep } from '#testing/sweep.ts';
+import { sweep } from '#testing/vitest/sweep.ts';
 import { expect } from 'vitest';
-import { sample } from '#testing/sample.ts';
+import { sample } from '#testing/vitest/sample.ts';
 import { VIOLATIONS } from './violations.ts';
 
 function result<T>(work: Generator<undefined, T>): T {

@@ -7,7 +7,7 @@ import { isDueToRules } from '#checks/fuzz/fuzzer.ts';
 import { Run } from '#checks/fuzz/run.ts';
 import { scriptScheduler, clockScheduler } from '#kernel/schedule.ts';
 import { plugins } from '#protocols/index.ts';
-import { sweep } from '#testing/sweep.ts';
+import { sweep } from '#testing/vitest/sweep.ts';
 import { expect, test } from 'vitest';
 import { VIOLATIONS } from './violations.ts';
 

@@ -1,8 +1,8 @@
 /** @module-tag slow */
 import { expect, onTestFinished, test, vi } from 'vitest';
 import skeleton from '#protocols/skeleton/index.ts';
-import { stubStorage } from '#testing/browser-storage.ts';
-import { idleLab } from '#testing/idle-lab.ts';
+import { stubStorage } from '#testing/app/browser-storage.ts';
+import { idleLab } from '#testing/app/idle-lab.ts';
 import { closeTrace, readAgain, restoreTrace, showTrace, traceOf } from './trace-store.ts';
 
 const loadPage = () => idleLab(skeleton, skeleton.scenarios[0]!.scenario);

@@ -1,4 +1,4 @@
-import { sweep } from '#testing/sweep.ts';
+import { sweep } from '#testing/vitest/sweep.ts';
 import { describe, expect, test } from 'vitest';
 import { ActorSpace } from '#checks/explore/actors.ts';
 import { RuleSpace, type Action, type System } from '#checks/explore/rules.ts';

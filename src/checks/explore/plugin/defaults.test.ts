@@ -6,7 +6,7 @@ import { describe, expect, test } from 'vitest';
 import { NO_BOUNDS, Search } from '#checks/explore/search.ts';
 import { DEFAULT_VARIANT, variantSetup } from '#model/search-config.ts';
 import { plugins } from '#protocols/index.ts';
-import { runsAllCases } from '#testing/sample.ts';
+import { runsAllCases } from '#testing/vitest/sample.ts';
 import { searchViolation } from './find.ts';
 import { PluginSpace } from './space.ts';
 

@@ -8,7 +8,7 @@ import { apply } from '#kernel/kernel.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { NO_FAULTS, type Setup } from '#model/search-config.ts';
 import { plugins } from '#protocols/index.ts';
-import { gossipPlugin } from '#testing/gossip-plugin.ts';
+import { gossipPlugin } from '#testing/toy-protocols/gossip-plugin.ts';
 import { Rng } from '#base/rng.ts';
 import { describe, expect, test } from 'vitest';
 import { PluginSpace } from './space.ts';

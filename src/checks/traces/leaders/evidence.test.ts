@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { tellLeadership } from '#app/tool-pages/traces/leader-text.ts';
 import type { TraceInput } from '#checks/traces/trace-file.ts';
-import { loadLogs, readLogs, summarise } from '#testing/server-logs.ts';
+import { loadLogs, readLogs, summarise } from '#testing/real-systems/server-logs.ts';
 
 /** The headline, and then the statements. */
 function tell(input: TraceInput): readonly string[] {

@@ -5,8 +5,8 @@
 import { describe, expect, test } from 'vitest';
 import type { Execution, LeaderGap, LeaderStatement, TraceEvent } from '#checks/traces/trace.ts';
 import type { TraceFile } from '#checks/traces/trace-file.ts';
-import { sample } from '#testing/sample.ts';
-import { loadLogs, readLogs } from '#testing/server-logs.ts';
+import { sample } from '#testing/vitest/sample.ts';
+import { loadLogs, readLogs } from '#testing/real-systems/server-logs.ts';
 import { readReport } from './reports.ts';
 
 const LOGS = [

@@ -5,7 +5,7 @@
 import { expect, test } from 'vitest';
 import { formatEventTime, tellLeadership } from '#app/tool-pages/traces/leader-text.ts';
 import type { TraceInput } from '#checks/traces/trace-file.ts';
-import { loadLogs, readLogs } from '#testing/server-logs.ts';
+import { loadLogs, readLogs } from '#testing/real-systems/server-logs.ts';
 
 function tell(input: TraceInput) {
   const execution = readLogs(input);

@@ -8,7 +8,7 @@ import { describe, expect, test } from 'vitest';
 import { formatEventTime, tellLeadership } from '#app/tool-pages/traces/leader-text.ts';
 import type { TraceFile, TraceInput } from '#checks/traces/trace-file.ts';
 import { traceKind } from '#checks/traces/trace-kind.ts';
-import { loadLogs, readLogs, summarise } from '#testing/server-logs.ts';
+import { loadLogs, readLogs, summarise } from '#testing/real-systems/server-logs.ts';
 import { readReport } from './reports.ts';
 
 function prefix(text: string, before: (line: number) => string): string {

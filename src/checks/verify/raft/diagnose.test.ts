@@ -3,10 +3,10 @@ import { describe, expect, test } from 'vitest';
 import { verify } from '#checks/verify/verify.ts';
 import { trackTests } from '#hosts/own/track.ts';
 import type { Diagnosis } from '#model/own-tests.ts';
-import { golden } from '#testing/datadriven.ts';
-import { nativePlugin } from '#testing/native-plugin.ts';
-import { KNOWN_MISTAKES } from '#testing/raft-mistakes.ts';
-import { editSolution } from '#testing/raft-variations.ts';
+import { golden } from '#testing/vitest/datadriven.ts';
+import { nativePlugin } from '#testing/own-protocols/native-plugin.ts';
+import { KNOWN_MISTAKES } from '#testing/own-protocols/raft-mistakes.ts';
+import { editSolution } from '#testing/own-protocols/raft-variations.ts';
 import { describeDiagnosis } from './diagnose.ts';
 
 const tests = trackTests('raft-4', 'en');

@@ -2,10 +2,10 @@
 import { expect, test } from 'vitest';
 import { verify } from '#checks/verify/verify.ts';
 import { trackTests } from '#hosts/own/track.ts';
-import { nativePlugin } from '#testing/native-plugin.ts';
-import { KNOWN_MISTAKES } from '#testing/raft-mistakes.ts';
-import { editSolution, POLLED_TIMER, renameAll } from '#testing/raft-variations.ts';
-import { sample } from '#testing/sample.ts';
+import { nativePlugin } from '#testing/own-protocols/native-plugin.ts';
+import { KNOWN_MISTAKES } from '#testing/own-protocols/raft-mistakes.ts';
+import { editSolution, POLLED_TIMER, renameAll } from '#testing/own-protocols/raft-variations.ts';
+import { sample } from '#testing/vitest/sample.ts';
 
 const tests = trackTests('raft-3', 'en');
 

@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import type { BalanceDocument } from '#cli/documents.ts';
 import type { MeasureResult } from '#library/measure-types.ts';
 import { draftPlugins, plugins } from '#protocols/index.ts';
-import { measuredRows, sampleConfig } from '#testing/balancer-rows.ts';
-import { commandLine } from '#testing/command-line.ts';
+import { measuredRows, sampleConfig } from '#testing/real-systems/balancer-rows.ts';
+import { commandLine } from '#testing/command-line/command-line.ts';
 
 const files = {
   ...Object.fromEntries(measuredRows('configs').map(([file]) => [file, sampleConfig(file)])),

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { secondRunIn } from '#app/play/compare/pair-link.ts';
 import { printPlan } from '#model/text.ts';
 import { plugins } from '#protocols/index.ts';
-import { commandLine } from '#testing/command-line.ts';
+import { commandLine } from '#testing/command-line/command-line.ts';
 import type { CompareDocument } from './compare.ts';
 
 const files: { [path: string]: string } = {

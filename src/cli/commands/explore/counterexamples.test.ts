@@ -14,8 +14,8 @@ import { openSubject } from '#hosts/explore/subject.ts';
 import { replay } from '#kernel/replay.ts';
 import { print } from '#model/text.ts';
 import { plugins } from '#protocols/index.ts';
-import { commandLine } from '#testing/command-line.ts';
-import { sample } from '#testing/sample.ts';
+import { commandLine } from '#testing/command-line/command-line.ts';
+import { sample } from '#testing/vitest/sample.ts';
 import { exploreDocument, exploreSummary } from './explore-document.ts';
 
 async function stepsInLink(link: string): Promise<readonly string[]> {

@@ -3,8 +3,8 @@ import { spawnSync } from 'node:child_process';
 import { decodeLink } from '#app/share/codec.ts';
 import { propertiesViolatedBy } from '#checks/explore/plugin/trace.ts';
 import { plugins } from '#protocols/index.ts';
-import { commandLine, splitArguments } from '#testing/command-line.ts';
-import { LAB } from '#testing/lab-program.ts';
+import { commandLine, splitArguments } from '#testing/command-line/command-line.ts';
+import { LAB } from '#testing/command-line/lab-program.ts';
 import { expect, test } from 'vitest';
 import type { ExploreDocument, LivenessDocument } from '#cli/documents.ts';
 

@@ -3,8 +3,8 @@ import { expect, test } from 'vitest';
 import { AUDIT } from '#checks/audit-requests.ts';
 import { plugins } from '#protocols/index.ts';
 import twoPhase from '#protocols/two-phase/index.ts';
-import { withAuditPlan } from '#testing/audits.ts';
-import { commandLine } from '#testing/command-line.ts';
+import { withAuditPlan } from '#testing/checkers/audits.ts';
+import { commandLine } from '#testing/command-line/command-line.ts';
 import type { FuzzDocument } from './fuzz-document.ts';
 
 test('a failed audit is explained by its own violation, and not by one that its drill causes on purpose', async () => {

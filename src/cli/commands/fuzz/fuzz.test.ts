@@ -1,6 +1,6 @@
 /** Tests `fuzz` and `shrink`: JSON documents, exit codes and error messages. */
 import { plugins } from '#protocols/index.ts';
-import { commandLine } from '#testing/command-line.ts';
+import { commandLine } from '#testing/command-line/command-line.ts';
 import { expect, test } from 'vitest';
 import type { FuzzDocument, MergedDocument } from './fuzz-document.ts';
 import type { ShrinkDocument } from '#cli/commands/shrink.ts';

@@ -5,8 +5,8 @@
  */
 import { expect, test } from 'vitest';
 import { plugins } from '#protocols/index.ts';
-import { commandLine } from '#testing/command-line.ts';
-import { ownFile } from '#testing/own-files.ts';
+import { commandLine } from '#testing/command-line/command-line.ts';
+import { ownFile } from '#testing/own-protocols/own-files.ts';
 
 const files = {
   'quiet.ts': ownFile(''),

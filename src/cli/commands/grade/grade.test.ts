@@ -6,13 +6,13 @@ import { BLANK_FORM } from '#app/learn/open/exercise-draft.ts';
 import { traceOf } from '#app/learn/exercises/exercise.ts';
 import { challengeNamed, encodeExercise } from '#app/learn/exercises/link.ts';
 import { playOn } from '#app/run/simulate.ts';
-import { playManually } from '#testing/play-manually.ts';
+import { playManually } from '#testing/runs/play-manually.ts';
 import { varied } from '#app/learn/guide/variation.ts';
 import { encodeLink } from '#app/share/codec.ts';
 import { parsePlan } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';
 import { plugins } from '#protocols/index.ts';
-import { commandLine } from '#testing/command-line.ts';
+import { commandLine } from '#testing/command-line/command-line.ts';
 import type { GradeDocument } from './grade.ts';
 import { readList } from './list.ts';
 

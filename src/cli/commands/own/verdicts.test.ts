@@ -10,9 +10,9 @@ import { ownSource } from '#hosts/own/source.ts';
 import * as threads from '#library/thread.ts';
 import { plugins } from '#protocols/index.ts';
 import starter from '#protocols/own/track/files/starter.ts?raw';
-import { commandLine } from '#testing/command-line.ts';
-import { ownFile } from '#testing/own-files.ts';
-import { samplePairs } from '#testing/sample.ts';
+import { commandLine } from '#testing/command-line/command-line.ts';
+import { ownFile } from '#testing/own-protocols/own-files.ts';
+import { samplePairs } from '#testing/vitest/sample.ts';
 
 beforeEach(() => {
   vi.spyOn(threads, 'workerThread').mockImplementation(verifierInPlace);

@@ -1,7 +1,7 @@
 /** Tests what `place` and `move` say about copies, failures, tokens and doubtful input. */
 import { expect, test } from 'vitest';
 import type { MoveDocument, PlaceDocument } from '#cli/documents.ts';
-import { commandLine } from '#testing/command-line.ts';
+import { commandLine } from '#testing/command-line/command-line.ts';
 
 const files = { k: Array.from({ length: 600 }, (_, i) => `user:${i}`).join('\n') };
 const call = (line: string) => commandLine(`${line} --keys k`, { files });

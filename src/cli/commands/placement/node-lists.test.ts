@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { MoveDocument, PlaceDocument } from '#cli/documents.ts';
-import { commandLine } from '#testing/command-line.ts';
+import { commandLine } from '#testing/command-line/command-line.ts';
 
 const FILES = {
   keys: 'x\ny\nz\n',

@@ -1,9 +1,9 @@
 /** Tests `place`, `move` and `schemes`: JSON documents, text tables, key files and error messages. */
-import { sweep } from '#testing/sweep.ts';
+import { sweep } from '#testing/vitest/sweep.ts';
 import { describe, expect, test } from 'vitest';
 import { SCHEMES } from '#placement/schemes/schemes.ts';
-import { commandLine } from '#testing/command-line.ts';
-import { VECTORS_ABSENT, vectors } from '#testing/vectors.ts';
+import { commandLine } from '#testing/command-line/command-line.ts';
+import { VECTORS_ABSENT, vectors } from '#testing/real-systems/vectors.ts';
 import type { MoveDocument, PlaceDocument } from '#cli/documents.ts';
 import { cli } from '#cli/strings/strings.ts';
 

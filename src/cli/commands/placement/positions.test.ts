@@ -8,7 +8,7 @@ import { addTypedServers, enterExercise } from '#app/tool-pages/placement/typed-
 import type { MoveDocument } from '#cli/documents.ts';
 import { placeKeys } from '#library/place.ts';
 import { StatsCalculator, type PlacementStats } from '#placement/lab/stats.ts';
-import { commandLine } from '#testing/command-line.ts';
+import { commandLine } from '#testing/command-line/command-line.ts';
 
 const call = (line: string) => commandLine(line, { files: { 'keys.txt': '5\n20\n40\n60\n' } });
 

@@ -1,7 +1,7 @@
 /** Compares `place` and `move` with tables recorded from real programs. Each table's header has the matching command. */
 import { expect, test } from 'vitest';
 import type { MoveDocument, PlaceDocument } from '#cli/documents.ts';
-import { commandLine } from '#testing/command-line.ts';
+import { commandLine } from '#testing/command-line/command-line.ts';
 
 const files = import.meta.glob<string>('./testdata/*.tsv', { eager: true, import: 'default', query: '?raw' });
 const TABLES = new Map(Object.entries(files).map(([path, text]) => [/([\w-]+)\.tsv$/.exec(path)![1]!, text]));

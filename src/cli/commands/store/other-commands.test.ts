@@ -1,7 +1,7 @@
 /** The store in the commands that all protocols share. */
 import { expect, test } from 'vitest';
 import { plugins } from '#protocols/index.ts';
-import { commandLine } from '#testing/command-line.ts';
+import { commandLine } from '#testing/command-line/command-line.ts';
 
 const call = (line: string) => commandLine(line, { plugins, files: {} });
 

@@ -1,5 +1,5 @@
 /** @module-tag slow */
-import { sweep } from '#testing/sweep.ts';
+import { sweep } from '#testing/vitest/sweep.ts';
 import { describe, expect, test } from 'vitest';
 import { openFragment } from '#app/site/address/address.ts';
 import { Lab } from '#app/lab.ts';
@@ -14,7 +14,7 @@ import type { Measurable } from '#model/load/load.ts';
 import { sentence } from '#model/sentence.ts';
 import raft from '#protocols/raft/index.ts';
 import store from '#protocols/store/index.ts';
-import { commandLine, splitArguments } from '#testing/command-line.ts';
+import { commandLine, splitArguments } from '#testing/command-line/command-line.ts';
 
 const say = (text: string) => sentence(() => text);
 

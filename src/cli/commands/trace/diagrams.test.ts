@@ -5,7 +5,7 @@ import { openingScenario } from '#model/scenario-preset.ts';
 import type { Trace } from '#model/trace.ts';
 import { plugins } from '#protocols/index.ts';
 import paxos from '#protocols/paxos/index.ts';
-import { commandLine } from '#testing/command-line.ts';
+import { commandLine } from '#testing/command-line/command-line.ts';
 
 const STORY = 'paxos/choosing-a-value';
 const CONCLUSION = 'The value tea is chosen, and 5 servers know it.';

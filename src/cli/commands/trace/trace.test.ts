@@ -1,7 +1,7 @@
 /** Tests `trace` on files from other tools. */
 import { expect, test } from 'vitest';
 import { plugins } from '#protocols/index.ts';
-import { commandLine } from '#testing/command-line.ts';
+import { commandLine } from '#testing/command-line/command-line.ts';
 
 const FILES = {
   'talk.log': 'sends\na {"a":1}\nhears\nb {"a":1,"b":1}\n',

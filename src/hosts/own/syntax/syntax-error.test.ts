@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import raft from '#protocols/own/examples/raft.ts?raw';
 import starter from '#protocols/own/track/files/starter.ts?raw';
-import { sample } from '#testing/sample.ts';
+import { sample } from '#testing/vitest/sample.ts';
 import { findParseError } from './compile.ts';
 import { maskText } from './mask.ts';
 import { explainSyntaxError } from './syntax-error.ts';

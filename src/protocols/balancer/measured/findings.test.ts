@@ -2,7 +2,7 @@
  * What a load test counts, and the causes that it gives.
  * @module-tag slow
  */
-import { sweep } from '#testing/sweep.ts';
+import { sweep } from '#testing/vitest/sweep.ts';
 import { describe, expect, test } from 'vitest';
 import { readConfig } from '#balancing/config/read.ts';
 import { balancerSettings } from '#balancing/settings.ts';

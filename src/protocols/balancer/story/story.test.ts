@@ -7,9 +7,9 @@ import type { ServerState } from '#protocols/balancer/node/state.ts';
 import type { GeneratorState } from '#protocols/shared/load/node/generator-state.ts';
 import type { LoadRequest, LoadResponse } from '#protocols/shared/load/node/wire.ts';
 import type { BalancerState } from '#protocols/shared/proxy/node/state.ts';
-import { disturbedScenarios } from '#testing/fault-schedules.ts';
-import { checkSentences, NODE, type Claim } from '#testing/sentence-claims.ts';
-import { scenarioTranscript, tell } from '#testing/story.ts';
+import { disturbedScenarios } from '#testing/generators/fault-schedules.ts';
+import { checkSentences, NODE, type Claim } from '#testing/narration/sentence-claims.ts';
+import { scenarioTranscript, tell } from '#testing/narration/story.ts';
 
 test('the opening scenario reads as recorded', async () => {
   await expect(await scenarioTranscript(balancer, 'three-users')).toMatchFileSnapshot('testdata/three-users.txt');

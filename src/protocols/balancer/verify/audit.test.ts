@@ -8,7 +8,7 @@ import type { NodeId } from '#model/protocol.ts';
 import balancer from '#protocols/balancer/index.ts';
 import type { BalancerState } from '#protocols/shared/proxy/node/state.ts';
 import type { ProxyMessage } from '#protocols/shared/proxy/node/wire.ts';
-import { auditPlan, withStep } from '#testing/audits.ts';
+import { auditPlan, withStep } from '#testing/checkers/audits.ts';
 
 const network = { latency: '10ms' };
 const NGINX = { product: 'nginx', servers: 2, rate: 0 };

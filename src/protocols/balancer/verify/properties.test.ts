@@ -4,11 +4,11 @@ import type { Step } from '#model/protocol.ts';
 import type { Scenario } from '#model/trace.ts';
 import plugin from '#protocols/balancer/index.ts';
 import type { Message } from '#protocols/balancer/node/state.ts';
-import { BalancerRun, balancerScenario, runBalancer } from '#testing/balancer-run.ts';
-import { errorsIn, runAndCheck } from '#testing/run-and-check.ts';
-import { sweep } from '#testing/sweep.ts';
+import { BalancerRun, balancerScenario, runBalancer } from '#testing/subjects/balancer-run.ts';
+import { errorsIn, runAndCheck } from '#testing/runs/run-and-check.ts';
+import { sweep } from '#testing/vitest/sweep.ts';
 import { expect, test } from 'vitest';
-import { sample } from '#testing/sample.ts';
+import { sample } from '#testing/vitest/sample.ts';
 import type { BalancerRule } from './properties.ts';
 import { balancerTests } from './random-tests.ts';
 

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { QueuesPanel } from '#model/panels/queues-panel.ts';
 import { parsePlan } from '#model/text.ts';
 import balancer from '#protocols/balancer/index.ts';
-import { playedBranch } from '#testing/played-branch.ts';
+import { playedBranch } from '#testing/runs/played-branch.ts';
 
 test('the requests that a server has received still count after it crashes', () => {
   const requests = (from: number) => [0, 1, 2].map((i) => `${from + 100 * i}ms request c1 get /a`).join('\n');

@@ -1,5 +1,5 @@
 import chubby from '#protocols/chubby/index.ts';
-import { correctionPair, planResults } from '#testing/correction-pair.ts';
+import { correctionPair, planResults } from '#testing/runs/correction-pair.ts';
 import { describe, expect, test } from 'vitest';
 
 const parts = { servers: 2, clients: 2, network: { latency: '2ms' } };

@@ -1,7 +1,7 @@
 /** @module-tag slow */
 import plugin from '#protocols/chubby/index.ts';
 import type { Database } from '#protocols/chubby/node/tables.ts';
-import { testLockStory, type WithStore } from '#testing/lock-story.ts';
+import { testLockStory, type WithStore } from '#testing/subjects/lock-story.ts';
 
 const lockOf = (state: WithStore<Database>) => state.log.machine.store.locks['x'];
 

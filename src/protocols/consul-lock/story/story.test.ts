@@ -1,7 +1,7 @@
 /** @module-tag slow */
 import plugin from '#protocols/consul-lock/index.ts';
 import type { Store } from '#protocols/consul-lock/node/state.ts';
-import { testLockStory, type WithStore } from '#testing/lock-story.ts';
+import { testLockStory, type WithStore } from '#testing/subjects/lock-story.ts';
 
 function holderOf(state: WithStore<Store>) {
   const { keys, sessions } = state.log.machine.store;

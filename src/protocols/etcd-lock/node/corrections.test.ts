@@ -1,6 +1,6 @@
 import etcdLock from '#protocols/etcd-lock/index.ts';
 import type { ReplicaState } from '#protocols/shared/locks/node/replicated.ts';
-import { correctionPair, type PlanResults } from '#testing/correction-pair.ts';
+import { correctionPair, type PlanResults } from '#testing/runs/correction-pair.ts';
 import { expect, test } from 'vitest';
 import { etcdLog } from './store.ts';
 

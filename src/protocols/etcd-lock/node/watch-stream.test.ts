@@ -2,8 +2,8 @@
 import { describe, expect, test } from 'vitest';
 import type { ScenarioParts } from '#app/share/scenario.ts';
 import etcdLock from '#protocols/etcd-lock/index.ts';
-import { correctionPair, planResults } from '#testing/correction-pair.ts';
-import { withBug } from '#testing/planted-bug.ts';
+import { correctionPair, planResults } from '#testing/runs/correction-pair.ts';
+import { withBug } from '#testing/checkers/planted-bug.ts';
 
 const QUEUE = '500ms request c1>n1 lock x; 600ms request c2>n3 lock x; 700ms request c3>n1 lock x';
 const STRANDED = `${QUEUE}; 1s cut n3-n1,n3-n2`;

@@ -3,8 +3,8 @@ import { expect, test } from 'vitest';
 import { assemble, type ScenarioParts } from '#app/share/scenario.ts';
 import plugin from '#protocols/etcd-lock/index.ts';
 import type { Store } from '#protocols/etcd-lock/node/state.ts';
-import { testLockStory, type WithStore } from '#testing/lock-story.ts';
-import { tell } from '#testing/story.ts';
+import { testLockStory, type WithStore } from '#testing/subjects/lock-story.ts';
+import { tell } from '#testing/narration/story.ts';
 
 /** The clients whose keys are in the store, oldest first. */
 function queueOf(state: WithStore<Store>) {

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import plugin from '#protocols/file-store/index.ts';
-import { correctionPair } from '#testing/correction-pair.ts';
-import { planOutcome } from '#testing/plan-outcome.ts';
+import { correctionPair } from '#testing/runs/correction-pair.ts';
+import { planOutcome } from '#testing/runs/plan-outcome.ts';
 
 test('late acknowledgements of lost copies do not complete another upload', { tags: 'slow' }, () => {
   const faults = ['s1', 's2', 's3'].map(

@@ -7,8 +7,8 @@ import { printPlan } from '#model/text.ts';
 import plugin from '#protocols/file-store/index.ts';
 import { contentBytes, summarise } from '#protocols/file-store/node/content.ts';
 import type { FileStoreRule } from '#protocols/file-store/node/notes.ts';
-import { runFiles } from '#testing/file-store-run.ts';
-import { presetOf } from '#testing/scenario-run.ts';
+import { runFiles } from '#testing/subjects/file-store-run.ts';
+import { presetOf } from '#testing/runs/scenario-run.ts';
 import { fileStoreGuides } from './guides.ts';
 
 const V1 = summarise(contentBytes({ kind: 'sample', seed: 1, size: 2_000, insert: null }));

@@ -6,7 +6,7 @@ import fileStore from '#protocols/file-store/index.ts';
 import { copiesOn, type FileWorld } from '#protocols/file-store/verify/health.ts';
 import { finaleOf } from '#testing/clicks/experiments.ts';
 import { act, openStory } from '#testing/clicks/visit.ts';
-import { presetOf } from '#testing/scenario-run.ts';
+import { presetOf } from '#testing/runs/scenario-run.ts';
 
 const story = await openStory(fileStore, 'upload-and-read', () => 3_200);
 const end = finaleOf(story).conclusion.event;

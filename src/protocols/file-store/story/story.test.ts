@@ -3,9 +3,9 @@ import { expect, test } from 'vitest';
 import fileStore from '#protocols/file-store/index.ts';
 import { metadataLog } from '#protocols/file-store/node/metadata.ts';
 import type { Message, MetadataState } from '#protocols/file-store/node/state.ts';
-import { disturbedScenarios } from '#testing/fault-schedules.ts';
-import { checkSentences, namesIn, NODE, NODES, type Claim } from '#testing/sentence-claims.ts';
-import { scenarioTranscript } from '#testing/story.ts';
+import { disturbedScenarios } from '#testing/generators/fault-schedules.ts';
+import { checkSentences, namesIn, NODE, NODES, type Claim } from '#testing/narration/sentence-claims.ts';
+import { scenarioTranscript } from '#testing/narration/story.ts';
 
 test('the opening scenario reads as recorded', async () => {
   await expect(await scenarioTranscript(fileStore, 'upload-and-read')).toMatchFileSnapshot(

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { settingsError } from '#checks/fuzz/settings-error.ts';
 import { envOf } from '#kernel/initial-world.ts';
 import plugin from '#protocols/file-store/index.ts';
-import { fileScenario, runFiles } from '#testing/file-store-run.ts';
+import { fileScenario, runFiles } from '#testing/subjects/file-store-run.ts';
 import { checkOperation, fileCommands } from './commands.ts';
 
 test.each([

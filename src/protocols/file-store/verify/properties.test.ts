@@ -1,5 +1,5 @@
 /** Every checker catches a planted fault, and no exemption covers more than it should. */
-import { sweep } from '#testing/sweep.ts';
+import { sweep } from '#testing/vitest/sweep.ts';
 import { describe, expect, test } from 'vitest';
 import { searchViolation, setupFor } from '#checks/explore/plugin/find.ts';
 import { Fuzzer } from '#checks/fuzz/fuzzer.ts';
@@ -8,7 +8,7 @@ import type { Input, Protocol } from '#model/protocol.ts';
 import plugin from '#protocols/file-store/index.ts';
 import type { FileStoreRule } from '#protocols/file-store/node/notes.ts';
 import type { Message, State } from '#protocols/file-store/node/state.ts';
-import { runFiles } from '#testing/file-store-run.ts';
+import { runFiles } from '#testing/subjects/file-store-run.ts';
 import type { FileStoreProperty } from './properties.ts';
 
 const config = { redundancy: 'copies', racks: 3, serversPerRack: 2, metadataServers: 1 };

@@ -2,10 +2,10 @@ import { expect, test } from 'vitest';
 import type { ChunksPanel, PanelAction } from '#model/panels/chunks-panel.ts';
 import { print } from '#model/text.ts';
 import plugin from '#protocols/file-store/index.ts';
-import { runFiles } from '#testing/file-store-run.ts';
-import { playedBranch } from '#testing/played-branch.ts';
-import { sample } from '#testing/sample.ts';
-import { sweep } from '#testing/sweep.ts';
+import { runFiles } from '#testing/subjects/file-store-run.ts';
+import { playedBranch } from '#testing/runs/played-branch.ts';
+import { sample } from '#testing/vitest/sample.ts';
+import { sweep } from '#testing/vitest/sweep.ts';
 import { chunkLabel } from './contents.ts';
 
 const view = plugin.views.en;

@@ -26,7 +26,7 @@ import {
   repairAll,
   toPlan,
   type TimedLine,
-} from '#testing/fault-arbitraries.ts';
+} from '#testing/generators/fault-arbitraries.ts';
 import { valueKey } from './value-text.ts';
 
 type PaxosWorld = World<State, Message, Durable>;

@@ -10,7 +10,7 @@ import {
   replayScenario,
   type ScenarioExpectations,
   type ScenarioRun,
-} from '#testing/scenario-run.ts';
+} from '#testing/runs/scenario-run.ts';
 import { describe, expect, test } from 'vitest';
 import { expectedCost } from '#protocols/multi-paxos/view/panels.ts';
 import type { PaxosObserved } from '#protocols/multi-paxos/verify/observer.ts';
@@ -19,7 +19,7 @@ import multiPaxos from '#protocols/multi-paxos/index.ts';
 import type { ScenarioId } from './scenarios.ts';
 import type { NoteParams } from '#protocols/multi-paxos/node/notes.ts';
 import type { ServerState } from '#protocols/multi-paxos/node/state.ts';
-import { sweep } from '#testing/sweep.ts';
+import { sweep } from '#testing/vitest/sweep.ts';
 
 type Run = ScenarioRun<PaxosObserved>;
 

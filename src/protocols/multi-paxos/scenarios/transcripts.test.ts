@@ -4,12 +4,12 @@
  */
 import type { Moment } from '#model/world.ts';
 import type { MatrixPanel } from '#model/panels/panels.ts';
-import { golden } from '#testing/datadriven.ts';
-import { scenarioPlayer } from '#testing/scenario-player.ts';
+import { golden } from '#testing/vitest/datadriven.ts';
+import { scenarioPlayer } from '#testing/runs/scenario-player.ts';
 import { readdirSync } from 'node:fs';
 import {} from 'vitest';
 import multiPaxos from '#protocols/multi-paxos/index.ts';
-import { sweep } from '#testing/sweep.ts';
+import { sweep } from '#testing/vitest/sweep.ts';
 
 const FOLDER = new URL('./testdata/scenarios/', import.meta.url);
 

@@ -6,10 +6,10 @@ import type { World } from '#model/world.ts';
 import multiPaxos from '#protocols/multi-paxos/index.ts';
 import type { ServerState } from '#protocols/multi-paxos/node/state.ts';
 import type { MajorityExpectation } from '#protocols/shared/kit/story/majority-outlook.ts';
-import { withMembershipChange, withReplacedDisk } from '#testing/fault-schedules.ts';
-import { checkOutlooks, shownOutlook, type Future } from '#testing/outlook-check.ts';
-import { multiPaxosSchedules } from '#testing/paxos-schedules.ts';
-import { sample } from '#testing/sample.ts';
+import { withMembershipChange, withReplacedDisk } from '#testing/generators/fault-schedules.ts';
+import { checkOutlooks, shownOutlook, type Future } from '#testing/narration/outlook-check.ts';
+import { multiPaxosSchedules } from '#testing/generators/paxos-schedules.ts';
+import { sample } from '#testing/vitest/sample.ts';
 import { multiPaxosOutlook } from './outlook.ts';
 
 const PATIENCE_MS = 2_000;

@@ -7,9 +7,9 @@ import { inSlot } from '#protocols/multi-paxos/node/slots.ts';
 import type { ServerState, Value } from '#protocols/multi-paxos/node/state.ts';
 import { valueText } from '#protocols/multi-paxos/node/value-text.ts';
 import { ballotLabel } from '#protocols/shared/ballots/node/ballot.ts';
-import { multiPaxosSchedules } from '#testing/paxos-schedules.ts';
-import { checkSentences, forAll, namesIn, NODES, type Claim } from '#testing/sentence-claims.ts';
-import { scenarioTranscript } from '#testing/story.ts';
+import { multiPaxosSchedules } from '#testing/generators/paxos-schedules.ts';
+import { checkSentences, forAll, namesIn, NODES, type Claim } from '#testing/narration/sentence-claims.ts';
+import { scenarioTranscript } from '#testing/narration/story.ts';
 
 test('the opening scenario reads as recorded', async () => {
   await expect(await scenarioTranscript(multiPaxos, 'one-write')).toMatchFileSnapshot('testdata/one-write.txt');

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { assemble } from '#app/share/scenario.ts';
 import type { Scenario } from '#model/trace.ts';
 import multiPaxos from '#protocols/multi-paxos/index.ts';
-import { scenarioTranscript, tell } from '#testing/story.ts';
+import { scenarioTranscript, tell } from '#testing/narration/story.ts';
 
 const HIGH = { promised: '1.3', accepted: { 1: '1.3 put x 3' } };
 const LOW = { promised: '1.1', accepted: { 1: '1.1 put x 1' } };

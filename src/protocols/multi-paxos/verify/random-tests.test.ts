@@ -10,12 +10,12 @@ import {
   expectSafe,
   sampleSeeds,
   testSpecialisedRuns,
-} from '#testing/random-checks.ts';
-import type { CheckResult } from '#testing/run-and-check.ts';
+} from '#testing/checkers/random-checks.ts';
+import type { CheckResult } from '#testing/runs/run-and-check.ts';
 import { expect, test } from 'vitest';
 import multiPaxos from '#protocols/multi-paxos/index.ts';
 import { VARIANTS } from '#protocols/multi-paxos/node/settings.ts';
-import { sweep } from '#testing/sweep.ts';
+import { sweep } from '#testing/vitest/sweep.ts';
 import { randomPaxos } from './random-tests.ts';
 
 const SEEDS = sampleSeeds(45);

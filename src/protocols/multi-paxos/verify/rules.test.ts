@@ -1,5 +1,5 @@
 /** Without each rule, a property is violated. */
-import { testRules, type Proofs } from '#testing/rule-proofs.ts';
+import { testRules, type Proofs } from '#testing/checkers/rule-proofs.ts';
 import type { MultiPaxosRule } from '#protocols/multi-paxos/node/rules.ts';
 import multiPaxos from '#protocols/multi-paxos/index.ts';
 import type { PaxosProperty } from './properties.ts';

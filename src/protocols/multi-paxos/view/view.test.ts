@@ -6,7 +6,7 @@ import type { LadderPanel, MatrixPanel, TablePanel } from '#model/panels/panels.
 import { recentMoments } from '#model/stage-view.ts';
 import type { Moment } from '#model/world.ts';
 import { ballotOf } from '#protocols/shared/ballots/node/ballot.ts';
-import { presetOf, replayScenario } from '#testing/scenario-run.ts';
+import { presetOf, replayScenario } from '#testing/runs/scenario-run.ts';
 import { expect, test } from 'vitest';
 import multiPaxos from '#protocols/multi-paxos/index.ts';
 import type { Message } from '#protocols/multi-paxos/node/state.ts';

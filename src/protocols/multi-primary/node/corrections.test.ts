@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import plugin from '#protocols/multi-primary/index.ts';
-import { planOutcome } from '#testing/plan-outcome.ts';
-import { sweep } from '#testing/sweep.ts';
+import { planOutcome } from '#testing/runs/plan-outcome.ts';
+import { sweep } from '#testing/vitest/sweep.ts';
 
 const CASES = [
   { first: 'put x 1', second: 'put x 2', value: '2' },

@@ -4,9 +4,9 @@ import { valueAt } from '#base/key-table.ts';
 import multiPrimary from '#protocols/multi-primary/index.ts';
 import { valueText } from '#protocols/multi-primary/node/copy.ts';
 import type { ServerState } from '#protocols/multi-primary/node/state.ts';
-import { disturbedScenarios } from '#testing/fault-schedules.ts';
-import { checkSentences, namesIn, NODE, NODES, type Claim } from '#testing/sentence-claims.ts';
-import { scenarioTranscript } from '#testing/story.ts';
+import { disturbedScenarios } from '#testing/generators/fault-schedules.ts';
+import { checkSentences, namesIn, NODE, NODES, type Claim } from '#testing/narration/sentence-claims.ts';
+import { scenarioTranscript } from '#testing/narration/story.ts';
 
 test('the opening scenario reads as recorded', async () => {
   await expect(await scenarioTranscript(multiPrimary, 'write-anywhere')).toMatchFileSnapshot(

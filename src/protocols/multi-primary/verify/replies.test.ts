@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import plugin from '#protocols/multi-primary/index.ts';
 import type { Durable, Message, State } from '#protocols/multi-primary/node/state.ts';
-import { planResults } from '#testing/correction-pair.ts';
-import { withStep, withWrongResult } from '#testing/planted-effects.ts';
+import { planResults } from '#testing/runs/correction-pair.ts';
+import { withStep, withWrongResult } from '#testing/checkers/planted-effects.ts';
 
 const PLAN = '100ms request c1>n1 put x 1; 300ms request c1>n1 get x';
 

@@ -5,8 +5,8 @@ import { verify } from '#checks/verify/verify.ts';
 import { loadOwnPlugin } from '#hosts/own/load.ts';
 import type { Test } from '#model/own-tests.ts';
 import type { Scenario } from '#model/trace.ts';
-import { ownFile } from '#testing/own-files.ts';
-import { playUntil } from '#testing/run-texts.ts';
+import { ownFile } from '#testing/own-protocols/own-files.ts';
+import { playUntil } from '#testing/languages/run-texts.ts';
 
 /** One server works on one request at a time. */
 const slowServer = (millis: number, respond = 'node.reply(request)') =>

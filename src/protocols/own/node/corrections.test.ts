@@ -2,8 +2,8 @@
 import { expect, test } from 'vitest';
 import { correctionsAfter } from '#app/share/format.ts';
 import { loadOwnPlugin } from '#hosts/own/load.ts';
-import { ownFile } from '#testing/own-files.ts';
-import { playUntil } from '#testing/run-texts.ts';
+import { ownFile } from '#testing/own-protocols/own-files.ts';
+import { playUntil } from '#testing/languages/run-texts.ts';
 
 /** Every 10 ms, n1 sends ten messages to n2 and one to n3. */
 const SENDER = ownFile(`servers: 3,

@@ -4,7 +4,7 @@ import { failureText } from '#app/plugins/test-failure.ts';
 import { verify } from '#checks/verify/verify.ts';
 import { loadOwnPlugin } from '#hosts/own/load.ts';
 import { exploreProtocol } from '#library/explore.ts';
-import { ownFile } from '#testing/own-files.ts';
+import { ownFile } from '#testing/own-protocols/own-files.ts';
 
 async function failureOf(fields: string, plan = ''): Promise<string | null> {
   const plugin = await loadOwnPlugin(ownFile(fields));

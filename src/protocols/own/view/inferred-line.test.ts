@@ -3,8 +3,8 @@ import { expect, test } from 'vitest';
 import { tellRun } from '#app/narration/rounds/tell-run.ts';
 import { loadOwnPlugin } from '#hosts/own/load.ts';
 import { traceUntil } from '#model/trace.ts';
-import { ownFile } from '#testing/own-files.ts';
-import { tellOwnRun } from '#testing/own-runs.ts';
+import { ownFile } from '#testing/own-protocols/own-files.ts';
+import { tellOwnRun } from '#testing/own-protocols/own-runs.ts';
 
 async function tell(fields: string, plan = '') {
   const plugin = await loadOwnPlugin(ownFile(`servers: 2, persistent: ['n'], ${fields}`));

@@ -1,7 +1,7 @@
 /** What clients see with each correction, and without it. */
 import { expect, test } from 'vitest';
 import plugin from '#protocols/paxos/index.ts';
-import { correctionPair } from '#testing/correction-pair.ts';
+import { correctionPair } from '#testing/runs/correction-pair.ts';
 
 test.each([{ distinguished: true }, { proposers: 'n3' }])(
   'a client that cannot reach the proposer gets its replies through the forwarder: %o',

@@ -20,7 +20,7 @@ import {
   repairAll,
   toPlan,
   type TimedLine,
-} from '#testing/fault-arbitraries.ts';
+} from '#testing/generators/fault-arbitraries.ts';
 import type { Durable, Message, ServerDurable, ServerState, State } from './state.ts';
 
 type PaxosWorld = World<State, Message, Durable>;

@@ -6,8 +6,8 @@ import { readdirSync } from 'node:fs';
 import { test } from 'vitest';
 import type { NodeRecord } from '#model/world.ts';
 import { ballotText } from '#protocols/shared/ballots/node/ballot.ts';
-import { cluster } from '#testing/cluster.ts';
-import { golden } from '#testing/datadriven.ts';
+import { cluster } from '#testing/runs/cluster.ts';
+import { golden } from '#testing/vitest/datadriven.ts';
 import { paxos } from '#protocols/paxos/paxos.ts';
 import type { Durable, Message, State } from './state.ts';
 

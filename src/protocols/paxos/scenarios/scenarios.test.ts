@@ -9,13 +9,13 @@ import {
   replayScenario,
   type ScenarioExpectations,
   type ScenarioRun,
-} from '#testing/scenario-run.ts';
+} from '#testing/runs/scenario-run.ts';
 import { describe, expect, test } from 'vitest';
 import type { PaxosObserved } from '#protocols/paxos/verify/observer.ts';
 import paxos from '#protocols/paxos/index.ts';
 import type { ScenarioId } from './scenarios.ts';
 import type { NoteParams } from '#protocols/paxos/node/notes.ts';
-import { sweep } from '#testing/sweep.ts';
+import { sweep } from '#testing/vitest/sweep.ts';
 
 type Run = ScenarioRun<PaxosObserved>;
 

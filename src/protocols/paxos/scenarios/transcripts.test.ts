@@ -3,8 +3,8 @@
  */
 import type { Moment } from '#model/world.ts';
 import type { LadderPanel, MatrixPanel } from '#model/panels/panels.ts';
-import { golden } from '#testing/datadriven.ts';
-import { scenarioPlayer } from '#testing/scenario-player.ts';
+import { golden } from '#testing/vitest/datadriven.ts';
+import { scenarioPlayer } from '#testing/runs/scenario-player.ts';
 import { readdirSync } from 'node:fs';
 import { test } from 'vitest';
 import paxos from '#protocols/paxos/index.ts';

@@ -6,10 +6,10 @@ import type { Scenario } from '#model/trace.ts';
 import type { World } from '#model/world.ts';
 import paxos from '#protocols/paxos/index.ts';
 import type { ServerState } from '#protocols/paxos/node/state.ts';
-import { Draws, PROBE, withReplacedDisk } from '#testing/fault-schedules.ts';
-import { checkOutlooks, shownOutlook, type Future } from '#testing/outlook-check.ts';
-import { paxosSchedules } from '#testing/paxos-schedules.ts';
-import { sample } from '#testing/sample.ts';
+import { Draws, PROBE, withReplacedDisk } from '#testing/generators/fault-schedules.ts';
+import { checkOutlooks, shownOutlook, type Future } from '#testing/narration/outlook-check.ts';
+import { paxosSchedules } from '#testing/generators/paxos-schedules.ts';
+import { sample } from '#testing/vitest/sample.ts';
 import { paxosOutlook, type PaxosExpectation } from './outlook.ts';
 
 const ATTEMPT_MS = 500;

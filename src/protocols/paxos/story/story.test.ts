@@ -4,7 +4,7 @@ import type { World } from '#model/world.ts';
 import paxos from '#protocols/paxos/index.ts';
 import type { ServerState, State } from '#protocols/paxos/node/state.ts';
 import { ballotLabel } from '#protocols/shared/ballots/node/ballot.ts';
-import { paxosSchedules } from '#testing/paxos-schedules.ts';
+import { paxosSchedules } from '#testing/generators/paxos-schedules.ts';
 import {
   checkSentences,
   forAll,
@@ -13,9 +13,9 @@ import {
   untruePhrases,
   withPlantedPhrase,
   type Claim,
-} from '#testing/sentence-claims.ts';
-import { scenarioTranscript, tellScenario } from '#testing/story.ts';
-import { sweep } from '#testing/sweep.ts';
+} from '#testing/narration/sentence-claims.ts';
+import { scenarioTranscript, tellScenario } from '#testing/narration/story.ts';
+import { sweep } from '#testing/vitest/sweep.ts';
 
 sweep(['choosing-a-value', 'proposer-crashes', 'duelling-proposers'])('the story %s reads as recorded', async (id) => {
   await expect(await scenarioTranscript(paxos, id)).toMatchFileSnapshot(`testdata/${id}.txt`);

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { assemble } from '#app/share/scenario.ts';
 import type { Scenario } from '#model/trace.ts';
 import paxos from '#protocols/paxos/index.ts';
-import { tell } from '#testing/story.ts';
+import { tell } from '#testing/narration/story.ts';
 
 const TEA = { promised: '1.3', vBal: '1.3', vVal: 'tea' };
 const CAKE = { promised: '1.1', vBal: '1.1', vVal: 'cake' };

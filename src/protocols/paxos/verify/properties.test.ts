@@ -5,7 +5,7 @@ import type { Effect, Fact } from '#model/protocol.ts';
 import { checkMoment, initialCheckState, type CheckState } from '#checks/properties.ts';
 import { ballotOf } from '#protocols/shared/ballots/node/ballot.ts';
 import type { World } from '#model/world.ts';
-import { presetOf } from '#testing/scenario-run.ts';
+import { presetOf } from '#testing/runs/scenario-run.ts';
 import { expect, test } from 'vitest';
 import type { PaxosObserved, PaxosMoment, PaxosWorld } from './observer.ts';
 import { INITIAL_LIVENESS } from './liveness.ts';

@@ -20,7 +20,7 @@
  *   read-finishes-round          –          11 ReadSafety / none            28 ReadSafety
  *   back-off                     (lasso)    none                            1,061 DecidedInTime
  */
-import { testRules, type Proofs } from '#testing/rule-proofs.ts';
+import { testRules, type Proofs } from '#testing/checkers/rule-proofs.ts';
 import type { PaxosRule } from '#protocols/paxos/node/rules.ts';
 import paxos from '#protocols/paxos/index.ts';
 import type { ScenarioId } from '#protocols/paxos/scenarios/scenarios.ts';

@@ -5,11 +5,11 @@ import type { TablePanel } from '#model/panels/panels.ts';
 import { recentMoments, type StageView } from '#model/stage-view.ts';
 import { parsePlan } from '#model/text.ts';
 import paxos from '#protocols/paxos/index.ts';
-import { playedBranch } from '#testing/played-branch.ts';
-import { presetOf } from '#testing/scenario-run.ts';
-import { tellScenario } from '#testing/story.ts';
-import { sweep } from '#testing/sweep.ts';
-import { paxosSchedules } from '#testing/paxos-schedules.ts';
+import { playedBranch } from '#testing/runs/played-branch.ts';
+import { presetOf } from '#testing/runs/scenario-run.ts';
+import { tellScenario } from '#testing/narration/story.ts';
+import { sweep } from '#testing/vitest/sweep.ts';
+import { paxosSchedules } from '#testing/generators/paxos-schedules.ts';
 import { paxosStageView } from './stage.ts';
 
 const stage: StageView = paxosStageView.en;

@@ -6,8 +6,8 @@ import type { Env } from '#model/protocol.ts';
 import { parsePlan } from '#model/text.ts';
 import { DEFAULT_NETWORK, type Scenario } from '#model/trace.ts';
 import type { Applied, Ready } from '#protocols/shared/kit/node/group.ts';
-import { bank, bankOn, type Bank, type BankEvent } from '#testing/bank.ts';
-import { errorsIn } from '#testing/run-and-check.ts';
+import { bank, bankOn, type Bank, type BankEvent } from '#testing/toy-protocols/bank.ts';
+import { errorsIn } from '#testing/runs/run-and-check.ts';
 import { primaryGroup } from './group.ts';
 import type { ServerState } from './state.ts';
 

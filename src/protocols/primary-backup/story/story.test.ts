@@ -2,9 +2,9 @@ import { expect, test } from 'vitest';
 import primaryBackup from '#protocols/primary-backup/index.ts';
 import { entryAt, lastIndex } from '#protocols/primary-backup/node/log.ts';
 import type { ServerState } from '#protocols/primary-backup/node/state.ts';
-import { disturbedScenarios } from '#testing/fault-schedules.ts';
-import { checkSentences, namesIn, NODE, NODES, type Claim } from '#testing/sentence-claims.ts';
-import { scenarioTranscript, tellScenario } from '#testing/story.ts';
+import { disturbedScenarios } from '#testing/generators/fault-schedules.ts';
+import { checkSentences, namesIn, NODE, NODES, type Claim } from '#testing/narration/sentence-claims.ts';
+import { scenarioTranscript, tellScenario } from '#testing/narration/story.ts';
 
 test('the opening scenario reads as recorded', { tags: 'slow' }, async () => {
   await expect(await scenarioTranscript(primaryBackup, 'streaming-replication')).toMatchFileSnapshot(

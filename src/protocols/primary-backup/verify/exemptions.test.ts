@@ -7,9 +7,9 @@ import type { Message } from '#protocols/primary-backup/node/messages.ts';
 import { membersOf, policyOf } from '#protocols/primary-backup/node/presets.ts';
 import { PRESET_SETTING } from '#protocols/primary-backup/node/settings.ts';
 import type { Durable, Policy, ServerState, State } from '#protocols/primary-backup/node/state.ts';
-import { planOutcome } from '#testing/plan-outcome.ts';
-import { withStep, withWrongResult } from '#testing/planted-effects.ts';
-import { sweep } from '#testing/sweep.ts';
+import { planOutcome } from '#testing/runs/plan-outcome.ts';
+import { withStep, withWrongResult } from '#testing/checkers/planted-effects.ts';
+import { sweep } from '#testing/vitest/sweep.ts';
 import { primaryBackupTests } from './random-tests.ts';
 import { requiredQuorum, requirementOf } from './requirements.ts';
 

@@ -11,8 +11,8 @@ import plugin from '#protocols/primary-backup/index.ts';
 import type { Message } from '#protocols/primary-backup/node/messages.ts';
 import type { Durable, State } from '#protocols/primary-backup/node/state.ts';
 import { primaryBackup } from '#protocols/primary-backup/primary-backup.ts';
-import { playedBranch } from '#testing/played-branch.ts';
-import { sweep } from '#testing/sweep.ts';
+import { playedBranch } from '#testing/runs/played-branch.ts';
+import { sweep } from '#testing/vitest/sweep.ts';
 import { primaryBackupTests } from './random-tests.ts';
 
 /** Maps each property that failed to the reason why that was allowed, or to 'violated'. */

@@ -3,8 +3,8 @@ import { withTornSteps } from '#checks/fuzz/torn.ts';
 import type { RandomTest } from '#model/random-test.ts';
 import plugin from '#protocols/primary-backup/index.ts';
 import type { ServerState } from '#protocols/primary-backup/node/state.ts';
-import { errorsIn, runAndCheck } from '#testing/run-and-check.ts';
-import { sweep } from '#testing/sweep.ts';
+import { errorsIn, runAndCheck } from '#testing/runs/run-and-check.ts';
+import { sweep } from '#testing/vitest/sweep.ts';
 import { primaryBackupTests } from './random-tests.ts';
 
 const seeds = (count: number) => Array.from({ length: count }, (_, i) => i + 1);

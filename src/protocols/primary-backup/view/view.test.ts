@@ -3,7 +3,7 @@ import type { LogRulerPanel } from '#model/panels/panels.ts';
 import { formSettings } from '#model/presets.ts';
 import { parsePlan } from '#model/text.ts';
 import plugin from '#protocols/primary-backup/index.ts';
-import { playedBranch } from '#testing/played-branch.ts';
+import { playedBranch } from '#testing/runs/played-branch.ts';
 
 function pictureAt(id: string, until: number, changes = {}): LogRulerPanel {
   const { moments, checkStates } = playedBranch(plugin, id, { until, ...changes });

@@ -10,13 +10,13 @@ import type { Plain } from '#model/protocol.ts';
 import { parsePlan } from '#model/text.ts';
 import { DEFAULT_NETWORK, type Scenario } from '#model/trace.ts';
 import { randomRaft } from '#protocols/raft/verify/random-tests.ts';
-import { golden, type Answer } from '#testing/datadriven.ts';
-import { firstRejectedLine } from '#testing/etcd-specification.ts';
+import { golden, type Answer } from '#testing/vitest/datadriven.ts';
+import { firstRejectedLine } from '#testing/real-systems/etcd-specification.ts';
 import type { EtcdEvent } from './lines.ts';
 import { etcdTrace } from './trace.ts';
 import { IMPOSSIBLE } from './translation.ts';
 import raft from '#protocols/raft/index.ts';
-import { sweep } from '#testing/sweep.ts';
+import { sweep } from '#testing/vitest/sweep.ts';
 
 interface Line {
   readonly tag: string;

@@ -5,8 +5,8 @@
 import { describe, expect, test } from 'vitest';
 import type { ScenarioParts } from '#app/share/scenario.ts';
 import raft from '#protocols/raft/index.ts';
-import { lateAttempt, RESTART_UNDER_N2 } from '#testing/admin-copies.ts';
-import { planOutcome } from '#testing/plan-outcome.ts';
+import { lateAttempt, RESTART_UNDER_N2 } from '#testing/subjects/admin-copies.ts';
+import { planOutcome } from '#testing/runs/plan-outcome.ts';
 import type { RAFT_CORRECTIONS } from './corrections.ts';
 
 function run(plan: string, parts: ScenarioParts) {

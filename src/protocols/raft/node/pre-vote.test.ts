@@ -5,7 +5,7 @@ import { parsePlan } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';
 import raft from '#protocols/raft/index.ts';
 import { servers } from '#protocols/shared/kit/scenarios/scenario-spec.ts';
-import { playedBranch } from '#testing/played-branch.ts';
+import { playedBranch } from '#testing/runs/played-branch.ts';
 
 /** The winners of all elections. n1 wins the first, and then the faults happen. */
 function leadersAfter(faults: readonly string[], size: number, config: Scenario['config']): readonly (NodeId | null)[] {

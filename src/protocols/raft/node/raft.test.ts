@@ -22,7 +22,7 @@ import {
   repairAll,
   toPlan,
   type TimedLine,
-} from '#testing/fault-arbitraries.ts';
+} from '#testing/generators/fault-arbitraries.ts';
 import type { Durable, Message, ServerState, State } from './state.ts';
 
 type RaftWorld = World<State, Message, Durable>;

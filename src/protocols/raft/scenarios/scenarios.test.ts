@@ -8,13 +8,13 @@ import {
   replayScenario,
   type ScenarioExpectations,
   type ScenarioRun,
-} from '#testing/scenario-run.ts';
+} from '#testing/runs/scenario-run.ts';
 import { describe, expect, test } from 'vitest';
 import type { RaftObserved } from '#protocols/raft/verify/observer.ts';
 import raft from '#protocols/raft/index.ts';
 import type { ScenarioId } from './scenarios.ts';
 import type { NoteParams } from '#protocols/raft/node/notes.ts';
-import { sweep } from '#testing/sweep.ts';
+import { sweep } from '#testing/vitest/sweep.ts';
 
 type Run = ScenarioRun<RaftObserved>;
 

@@ -5,11 +5,11 @@ import type { Scenario } from '#model/trace.ts';
 import type { World } from '#model/world.ts';
 import raft from '#protocols/raft/index.ts';
 import type { MajorityExpectation } from '#protocols/shared/kit/story/majority-outlook.ts';
-import { PROBE, withMembershipChange, withReplacedDisk } from '#testing/fault-schedules.ts';
-import { checkOutlooks, shownOutlook, type Future } from '#testing/outlook-check.ts';
-import { raftSchedules } from '#testing/raft-schedules.ts';
-import { sample } from '#testing/sample.ts';
-import { tell } from '#testing/story.ts';
+import { PROBE, withMembershipChange, withReplacedDisk } from '#testing/generators/fault-schedules.ts';
+import { checkOutlooks, shownOutlook, type Future } from '#testing/narration/outlook-check.ts';
+import { raftSchedules } from '#testing/generators/raft-schedules.ts';
+import { sample } from '#testing/vitest/sample.ts';
+import { tell } from '#testing/narration/story.ts';
 import { raftOutlook } from './outlook.ts';
 
 const PATIENCE_MS = 2_000;

@@ -5,8 +5,8 @@ import type { World } from '#model/world.ts';
 import raft from '#protocols/raft/index.ts';
 import { entryAt, entryText } from '#protocols/raft/node/log.ts';
 import type { ServerState } from '#protocols/raft/node/state.ts';
-import { raftSchedules } from '#testing/raft-schedules.ts';
-import { nodesIn, scenarioTranscript, tell, tellScenario, type Told } from '#testing/story.ts';
+import { raftSchedules } from '#testing/generators/raft-schedules.ts';
+import { nodesIn, scenarioTranscript, tell, tellScenario, type Told } from '#testing/narration/story.ts';
 
 test.each(['election-and-write', 'new-leader', 'figure-8-panels'])('the story %s reads as recorded', async (id) => {
   await expect(await scenarioTranscript(raft, id)).toMatchFileSnapshot(`testdata/${id}.txt`);

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import raft from '#protocols/raft/index.ts';
-import { planOutcome } from '#testing/plan-outcome.ts';
-import { PLANTED_BUGS } from '#testing/planted-bugs.ts';
+import { planOutcome } from '#testing/runs/plan-outcome.ts';
+import { PLANTED_BUGS } from '#testing/checkers/planted-bugs.ts';
 
 test('OneConfiguration catches a server that keeps a configuration whose entry was truncated', () => {
   const plan =

@@ -1,7 +1,7 @@
 /** Tests when the liveness properties expect progress and when they do not. */
 import { parsePlan } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';
-import { runAndCheck } from '#testing/run-and-check.ts';
+import { runAndCheck } from '#testing/runs/run-and-check.ts';
 import { expect, test } from 'vitest';
 import raft from '#protocols/raft/index.ts';
 import { FIXED_LATENCY, servers } from '#protocols/shared/kit/scenarios/scenario-spec.ts';

@@ -1,5 +1,5 @@
 /** Without each rule, a property is violated. */
-import { testRules, type Proofs } from '#testing/rule-proofs.ts';
+import { testRules, type Proofs } from '#testing/checkers/rule-proofs.ts';
 import type { RaftRule } from '#protocols/raft/node/rules.ts';
 import { expect, test } from 'vitest';
 import raft from '#protocols/raft/index.ts';

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import type { LogPanel } from '#model/panels/panels.ts';
 import { parsePlan } from '#model/text.ts';
 import raft from '#protocols/raft/index.ts';
-import { playedBranch } from '#testing/played-branch.ts';
+import { playedBranch } from '#testing/runs/played-branch.ts';
 
 function linesOf(plan: string): readonly string[] {
   const { moments, checkStates } = playedBranch(raft, 'first-election', {

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import raft from '#protocols/raft/index.ts';
 import type { RaftRule } from '#protocols/raft/node/rules.ts';
-import { noteText, testClaims } from '#testing/note-claims.ts';
+import { noteText, testClaims } from '#testing/narration/note-claims.ts';
 
 describe('a note claims only what holds in its run', () => {
   const params = { candidate: 'n2', term: 3, lastLogTerm: 1, lastLogIndex: 1, ownLastTerm: 1, ownLastIndex: 1 };

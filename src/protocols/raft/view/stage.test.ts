@@ -3,9 +3,9 @@ import type { Branch } from '#app/run/branch.ts';
 import { recentMoments, type StageView } from '#model/stage-view.ts';
 import { parsePlan } from '#model/text.ts';
 import raft from '#protocols/raft/index.ts';
-import { playedBranch } from '#testing/played-branch.ts';
-import { stopOfMainEvent } from '#testing/presses.ts';
-import { sweep } from '#testing/sweep.ts';
+import { playedBranch } from '#testing/runs/played-branch.ts';
+import { stopOfMainEvent } from '#testing/narration/presses.ts';
+import { sweep } from '#testing/vitest/sweep.ts';
 import { raftStageView } from './stage.ts';
 
 const view: StageView = raftStageView.en;

@@ -1,7 +1,7 @@
 import { valueAt } from '#base/key-table.ts';
 import { expect, test } from 'vitest';
 import plugin from '#protocols/recovery/index.ts';
-import { planResults } from '#testing/correction-pair.ts';
+import { planResults } from '#testing/runs/correction-pair.ts';
 import type { ServerState } from './state.ts';
 
 test('a client finds the restored primary although the replica still names the dead one', () => {

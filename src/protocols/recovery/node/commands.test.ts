@@ -1,6 +1,6 @@
 /** The options of `restore`, as they are written in postgresql.conf. */
 import { expect, test } from 'vitest';
-import { runPlan } from '#testing/recovery-run.ts';
+import { runPlan } from '#testing/subjects/recovery-run.ts';
 import { parseOperation } from './commands.ts';
 
 test.each([

@@ -5,12 +5,12 @@ import recovery from '#protocols/recovery/index.ts';
 import type { ServerState } from '#protocols/recovery/node/state.ts';
 import { finaleOf } from '#testing/clicks/experiments.ts';
 import { act, openStory } from '#testing/clicks/visit.ts';
-import { disturbedScenarios } from '#testing/fault-schedules.ts';
-import { Future } from '#testing/outlook-check.ts';
-import { playedBranch } from '#testing/played-branch.ts';
-import { checkSentences, NODE, type Claim } from '#testing/sentence-claims.ts';
-import { scenarioTranscript } from '#testing/story.ts';
-import { writesComeTrue } from '#testing/write-probe.ts';
+import { disturbedScenarios } from '#testing/generators/fault-schedules.ts';
+import { Future } from '#testing/narration/outlook-check.ts';
+import { playedBranch } from '#testing/runs/played-branch.ts';
+import { checkSentences, NODE, type Claim } from '#testing/narration/sentence-claims.ts';
+import { scenarioTranscript } from '#testing/narration/story.ts';
+import { writesComeTrue } from '#testing/narration/write-probe.ts';
 
 test('the opening scenario reads as recorded', { tags: 'slow' }, async () => {
   await expect(await scenarioTranscript(recovery, 'point-in-time')).toMatchFileSnapshot('testdata/point-in-time.txt');

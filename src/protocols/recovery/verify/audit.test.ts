@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import plugin from '#protocols/recovery/index.ts';
 import type { Message, State } from '#protocols/recovery/node/state.ts';
-import { auditPlan, withStep } from '#testing/audits.ts';
+import { auditPlan, withStep } from '#testing/checkers/audits.ts';
 
 const PASSED = { failure: null, obstacle: null };
 

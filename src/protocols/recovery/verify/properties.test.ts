@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import plugin from '#protocols/recovery/index.ts';
 import type { Durable, Message, State } from '#protocols/recovery/node/state.ts';
-import { planResults } from '#testing/correction-pair.ts';
-import { planOutcome } from '#testing/plan-outcome.ts';
-import { withStep, withWrongResult } from '#testing/planted-effects.ts';
-import { sweep } from '#testing/sweep.ts';
+import { planResults } from '#testing/runs/correction-pair.ts';
+import { planOutcome } from '#testing/runs/plan-outcome.ts';
+import { withStep, withWrongResult } from '#testing/checkers/planted-effects.ts';
+import { sweep } from '#testing/vitest/sweep.ts';
 
 const WRITE = '100ms request c1 put a 1';
 

@@ -5,8 +5,8 @@ import { parsePlan, printPlan } from '#model/text.ts';
 import recovery from '#protocols/recovery/index.ts';
 import type { Observed } from '#protocols/recovery/verify/observed.ts';
 import { recoveryTests } from '#protocols/recovery/verify/random-tests.ts';
-import { playedBranch } from '#testing/played-branch.ts';
-import { presetOf } from '#testing/scenario-run.ts';
+import { playedBranch } from '#testing/runs/played-branch.ts';
+import { presetOf } from '#testing/runs/scenario-run.ts';
 import { lostWrites } from './measurements.ts';
 
 function picturesAt({ moments, checkStates }: Branch, seq = moments.length - 1) {

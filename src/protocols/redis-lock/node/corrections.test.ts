@@ -1,7 +1,7 @@
 /** What clients see with each correction, and without it. */
 import { expect, test } from 'vitest';
 import plugin from '#protocols/redis-lock/index.ts';
-import { correctionPair } from '#testing/correction-pair.ts';
+import { correctionPair } from '#testing/runs/correction-pair.ts';
 
 const network = { latency: '10ms' };
 

@@ -1,8 +1,8 @@
 /** @module-tag slow */
 import plugin from '#protocols/redis-lock/index.ts';
 import type { KeyspaceState } from '#protocols/shared/redis/node/state.ts';
-import { testLockStory } from '#testing/lock-story.ts';
-import { forAll, NODES } from '#testing/sentence-claims.ts';
+import { testLockStory } from '#testing/subjects/lock-story.ts';
+import { forAll, NODES } from '#testing/narration/sentence-claims.ts';
 
 testLockStory<KeyspaceState>(plugin, [
   [

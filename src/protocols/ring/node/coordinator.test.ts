@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { parsePlan } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';
 import ring from '#protocols/ring/index.ts';
-import { answersTo, notesIn, presetOf, replayScenario, type ScenarioRun } from '#testing/scenario-run.ts';
+import { answersTo, notesIn, presetOf, replayScenario, type ScenarioRun } from '#testing/runs/scenario-run.ts';
 import type { NoteParams } from './notes.ts';
 
 /** The replicas of x are n3, n4 and n5, followed by n1 and n2. Every message takes 10 ms. */

@@ -8,7 +8,7 @@ import type { ScenarioParts } from '#app/share/scenario.ts';
 import { keyCount, valueAt } from '#base/key-table.ts';
 import plugin from '#protocols/ring/index.ts';
 import { answerOf } from '#protocols/shared/conflicts/node/items.ts';
-import { planOutcome } from '#testing/plan-outcome.ts';
+import { planOutcome } from '#testing/runs/plan-outcome.ts';
 import { membersWith } from './membership.ts';
 import { CIRCLE, positionOf } from './routes.ts';
 import { foundersIn } from './settings.ts';

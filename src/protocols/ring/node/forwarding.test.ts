@@ -8,7 +8,7 @@ import type { Scenario } from '#model/trace.ts';
 import { LIMITS } from '#model/world.ts';
 import ring from '#protocols/ring/index.ts';
 import { servers } from '#protocols/shared/kit/scenarios/scenario-spec.ts';
-import { sweep } from '#testing/sweep.ts';
+import { sweep } from '#testing/vitest/sweep.ts';
 
 /** The replicas of x are n3, n4 and n5, and n6 is not on the ring. Every message takes 10 ms. */
 const STORY = versionsOf(presetNamed(ring, 'clockwise-write')!).at(-1)!;

@@ -1,8 +1,8 @@
 /** Golden tests of single steps. Each file in `testdata/steps` lists choices and their effects. */
 import { toObject } from '#base/key-table.ts';
 import type { NodeRecord } from '#model/world.ts';
-import { cluster } from '#testing/cluster.ts';
-import { golden } from '#testing/datadriven.ts';
+import { cluster } from '#testing/runs/cluster.ts';
+import { golden } from '#testing/vitest/datadriven.ts';
 import { readdirSync } from 'node:fs';
 import { test } from 'vitest';
 import { messageView } from '#protocols/ring/view/view.ts';

@@ -1,8 +1,8 @@
 /** Golden transcripts of the main scenarios: commands, explanations and the final state of every server. */
 import type { Moment, World } from '#model/world.ts';
 import type { Panel } from '#model/panels/panels.ts';
-import { golden } from '#testing/datadriven.ts';
-import { scenarioPlayer } from '#testing/scenario-player.ts';
+import { golden } from '#testing/vitest/datadriven.ts';
+import { scenarioPlayer } from '#testing/runs/scenario-player.ts';
 import { readdirSync } from 'node:fs';
 import { test } from 'vitest';
 import ring from '#protocols/ring/index.ts';

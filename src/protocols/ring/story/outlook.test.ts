@@ -6,12 +6,12 @@ import { parsePlan } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';
 import type { World } from '#model/world.ts';
 import ring from '#protocols/ring/index.ts';
-import { PROBE } from '#testing/fault-schedules.ts';
-import { checkOutlooks, type Future } from '#testing/outlook-check.ts';
-import { playedBranch } from '#testing/played-branch.ts';
-import { movingRingSchedules, ringSchedules } from '#testing/ring-schedules.ts';
-import { sample } from '#testing/sample.ts';
-import { tell } from '#testing/story.ts';
+import { PROBE } from '#testing/generators/fault-schedules.ts';
+import { checkOutlooks, type Future } from '#testing/narration/outlook-check.ts';
+import { playedBranch } from '#testing/runs/played-branch.ts';
+import { movingRingSchedules, ringSchedules } from '#testing/generators/ring-schedules.ts';
+import { sample } from '#testing/vitest/sample.ts';
+import { tell } from '#testing/narration/story.ts';
 import { ringOutlook, type RingExpectation } from './outlook.ts';
 
 /** As long as a client waits for a response. */

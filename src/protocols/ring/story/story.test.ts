@@ -6,7 +6,7 @@ import ring from '#protocols/ring/index.ts';
 import { positionOf, tokensOf } from '#protocols/ring/node/routes.ts';
 import { cellsOf } from '#protocols/shared/conflicts/node/items.ts';
 import type { Message, ServerState, Slots } from '#protocols/ring/node/state.ts';
-import { movingRingSchedules, ringSchedules } from '#testing/ring-schedules.ts';
+import { movingRingSchedules, ringSchedules } from '#testing/generators/ring-schedules.ts';
 import {
   checkSentences,
   namesIn,
@@ -15,8 +15,8 @@ import {
   untruePhrases,
   type Claim,
   type Evidence,
-} from '#testing/sentence-claims.ts';
-import { scenarioTranscript, tell, tellScenario } from '#testing/story.ts';
+} from '#testing/narration/sentence-claims.ts';
+import { scenarioTranscript, tell, tellScenario } from '#testing/narration/story.ts';
 
 test.each(['clockwise-write', 'replicas-down', 'add-a-server'])('the story %s reads as recorded', async (id) => {
   await expect(await scenarioTranscript(ring, id)).toMatchFileSnapshot(`testdata/${id}.txt`);

@@ -10,9 +10,9 @@ import type { Effect, Plain } from '#model/protocol.ts';
 import { parsePlan } from '#model/text.ts';
 import ring from '#protocols/ring/index.ts';
 import type { Durable, Message } from '#protocols/ring/node/state.ts';
-import { planOutcome } from '#testing/plan-outcome.ts';
-import { PLANTED_BUGS } from '#testing/planted-bugs.ts';
-import { playedBranch } from '#testing/played-branch.ts';
+import { planOutcome } from '#testing/runs/plan-outcome.ts';
+import { PLANTED_BUGS } from '#testing/checkers/planted-bugs.ts';
+import { playedBranch } from '#testing/runs/played-branch.ts';
 
 type RingEffect = Effect<Message, Durable>;
 

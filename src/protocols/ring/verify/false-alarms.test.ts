@@ -1,8 +1,8 @@
 /** @module-tag slow */
 import { expect, test } from 'vitest';
 import plugin from '#protocols/ring/index.ts';
-import { auditPlan } from '#testing/audits.ts';
-import { planResults } from '#testing/correction-pair.ts';
+import { auditPlan } from '#testing/checkers/audits.ts';
+import { planResults } from '#testing/runs/correction-pair.ts';
 
 const network = { latency: '10ms' };
 

@@ -7,8 +7,8 @@ import {
   expectReached,
   expectSafe,
   sampleSeeds,
-} from '#testing/random-checks.ts';
-import type { CheckResult } from '#testing/run-and-check.ts';
+} from '#testing/checkers/random-checks.ts';
+import type { CheckResult } from '#testing/runs/run-and-check.ts';
 import { expect, test } from 'vitest';
 import type { RandomTest } from '#model/random-test.ts';
 import type { World } from '#model/world.ts';

@@ -1,5 +1,5 @@
 /** Without each rule, a property is violated. */
-import { testRules, type Proofs } from '#testing/rule-proofs.ts';
+import { testRules, type Proofs } from '#testing/checkers/rule-proofs.ts';
 import type { RingRule } from '#protocols/ring/node/rules.ts';
 import { expect, test } from 'vitest';
 import ring from '#protocols/ring/index.ts';

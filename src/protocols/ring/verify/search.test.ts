@@ -8,7 +8,7 @@ import { NO_BOUNDS, Search } from '#checks/explore/search.ts';
 import { expect, test } from 'vitest';
 import ring from '#protocols/ring/index.ts';
 import type { RingRule } from '#protocols/ring/node/rules.ts';
-import { sweep } from '#testing/sweep.ts';
+import { sweep } from '#testing/vitest/sweep.ts';
 
 test('a write and a read on three servers are safe in every message order', () => {
   const search = new Search(new PluginSpace(ring, setupFor(ring, [])), {

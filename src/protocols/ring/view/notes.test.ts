@@ -1,7 +1,7 @@
 /** Each note's text must be true of the run that shows it, even when its rule is off. */
 import ring from '#protocols/ring/index.ts';
 import type { RingRule } from '#protocols/ring/node/rules.ts';
-import { testClaims } from '#testing/note-claims.ts';
+import { testClaims } from '#testing/narration/note-claims.ts';
 
 const put = { op: 'c1.1', key: 'x', value: '1' };
 const asked = { ...put, to: ['n3', 'n2', 'n1'], needs: 2, of: 3 };

@@ -10,7 +10,7 @@ import { describe, expect, test } from 'vitest';
 import { withinVersions } from './pbs.ts';
 import { ring } from '#protocols/ring/ring.ts';
 import type { Message } from '#protocols/ring/node/state.ts';
-import { sweep } from '#testing/sweep.ts';
+import { sweep } from '#testing/vitest/sweep.ts';
 
 const TABLE = '../shared/vectors/pbs_quorum.tsv';
 

@@ -1,6 +1,6 @@
 /** What clients see with each correction, and without it. */
 import rowLock from '#protocols/row-lock/index.ts';
-import { correctionPair, planResults } from '#testing/correction-pair.ts';
+import { correctionPair, planResults } from '#testing/runs/correction-pair.ts';
 import { expect, test } from 'vitest';
 
 const parts = { servers: 2, clients: 2, settings: { expiry: 'never', giveUpAfter: 900 } };

@@ -3,8 +3,8 @@ import { expect, test } from 'vitest';
 import { assemble } from '#app/share/scenario.ts';
 import plugin from '#protocols/row-lock/index.ts';
 import type { DatabaseState } from '#protocols/row-lock/node/state.ts';
-import { testLockStory } from '#testing/lock-story.ts';
-import { tell } from '#testing/story.ts';
+import { testLockStory } from '#testing/subjects/lock-story.ts';
+import { tell } from '#testing/narration/story.ts';
 
 testLockStory<DatabaseState>(plugin, [
   [

@@ -1,6 +1,6 @@
 import sharded from '#protocols/sharded/index.ts';
-import { correctionPair } from '#testing/correction-pair.ts';
-import { playPlan } from '#testing/played-plan.ts';
+import { correctionPair } from '#testing/runs/correction-pair.ts';
+import { playPlan } from '#testing/runs/played-plan.ts';
 import { expect, test } from 'vitest';
 
 test('a transaction reads the key __proto__, whichever group coordinates it', { tags: 'slow' }, () => {

@@ -1,12 +1,12 @@
 /** Replays every scenario to its end and checks the claims in its description. */
 import { toObject } from '#base/key-table.ts';
-import { answersTo, expectVerdict, notesIn, replayScenario, type ScenarioRun } from '#testing/scenario-run.ts';
+import { answersTo, expectVerdict, notesIn, replayScenario, type ScenarioRun } from '#testing/runs/scenario-run.ts';
 import { describe, expect, test } from 'vitest';
 import { groupMachines, type ShardedObserved } from '#protocols/sharded/verify/observer.ts';
 import sharded from '#protocols/sharded/index.ts';
 import type { ScenarioId } from './scenarios.ts';
 import type { NoteParams } from '#protocols/sharded/node/notes.ts';
-import { sweep } from '#testing/sweep.ts';
+import { sweep } from '#testing/vitest/sweep.ts';
 
 const SCENARIO_IDS = sharded.scenarios.map(({ id }) => id as ScenarioId);
 

@@ -2,8 +2,8 @@
 import { keyCount, toObject } from '#base/key-table.ts';
 import type { Moment } from '#model/world.ts';
 import raft from '#protocols/raft/index.ts';
-import { golden } from '#testing/datadriven.ts';
-import { scenarioPlayer } from '#testing/scenario-player.ts';
+import { golden } from '#testing/vitest/datadriven.ts';
+import { scenarioPlayer } from '#testing/runs/scenario-player.ts';
 import { readdirSync } from 'node:fs';
 import {} from 'vitest';
 import sharded from '#protocols/sharded/index.ts';
@@ -12,7 +12,7 @@ import { memberReport } from '#protocols/raft/view/group.ts';
 import { logCommandText } from '#protocols/sharded/node/log-text.ts';
 import { latestOf } from '#protocols/shared/kit/verify/records.ts';
 import type { ShardedWorld } from '#protocols/sharded/verify/records.ts';
-import { sweep } from '#testing/sweep.ts';
+import { sweep } from '#testing/vitest/sweep.ts';
 
 const FOLDER = new URL('./testdata/scenarios/', import.meta.url);
 

@@ -6,11 +6,11 @@ import sharded from '#protocols/sharded/index.ts';
 import { shardOf } from '#protocols/sharded/node/layout.ts';
 import type { GroupMachine, Machine, Message, Move, State } from '#protocols/sharded/node/state.ts';
 import { notesIn } from '#protocols/shared/kit/story/notes.ts';
-import { faultSchedule, type ScheduleKind } from '#testing/fault-schedules.ts';
-import { consecutiveSeeds } from '#testing/random-checks.ts';
-import { presetOf } from '#testing/scenario-run.ts';
-import { checkSentences, type Claim, type Evidence } from '#testing/sentence-claims.ts';
-import { scenarioTranscript, tell, type Told } from '#testing/story.ts';
+import { faultSchedule, type ScheduleKind } from '#testing/generators/fault-schedules.ts';
+import { consecutiveSeeds } from '#testing/checkers/random-checks.ts';
+import { presetOf } from '#testing/runs/scenario-run.ts';
+import { checkSentences, type Claim, type Evidence } from '#testing/narration/sentence-claims.ts';
+import { scenarioTranscript, tell, type Told } from '#testing/narration/story.ts';
 
 test.each(['two-groups', 'stale-client', 'coordinator-dies'])('the scenario %s reads as recorded', async (id) => {
   await expect(await scenarioTranscript(sharded, id)).toMatchFileSnapshot(`testdata/${id}.txt`);

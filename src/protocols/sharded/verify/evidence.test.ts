@@ -8,9 +8,9 @@ import { expect, test } from 'vitest';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import sharded from '#protocols/sharded/index.ts';
 import type { GroupMachine, Message, Reply, State } from '#protocols/sharded/node/state.ts';
-import { withStep } from '#testing/audits.ts';
-import { planOutcome } from '#testing/plan-outcome.ts';
-import { withBug, withWrongResults } from '#testing/planted-bug.ts';
+import { withStep } from '#testing/checkers/audits.ts';
+import { planOutcome } from '#testing/runs/plan-outcome.ts';
+import { withBug, withWrongResults } from '#testing/checkers/planted-bug.ts';
 
 const PLAN = '600ms request c1 put x 1; 600ms request c1 get x';
 const PARTS = { servers: 3, settings: { groups: 1, joined: 1 } };

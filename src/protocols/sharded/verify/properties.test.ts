@@ -6,7 +6,7 @@ import { play } from '#kernel/replay.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
 import type { Effect, Fact, Plain } from '#model/protocol.ts';
 import type { Entry, ServerState as RaftState } from '#protocols/raft/node/state.ts';
-import { planResults } from '#testing/correction-pair.ts';
+import { planResults } from '#testing/runs/correction-pair.ts';
 import { baseForChanges, presetNamed } from '#model/scenario-preset.ts';
 import { describe, expect, test } from 'vitest';
 import sharded from '#protocols/sharded/index.ts';

@@ -6,7 +6,7 @@ import {
   expectReached,
   expectSafe,
   sampleSeeds,
-} from '#testing/random-checks.ts';
+} from '#testing/checkers/random-checks.ts';
 import { canonical } from '#base/fingerprint.ts';
 import { withTornSteps } from '#checks/fuzz/torn.ts';
 import { Run } from '#checks/fuzz/run.ts';

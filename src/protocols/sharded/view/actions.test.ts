@@ -10,8 +10,8 @@ import type { ShardsPanel } from '#model/panels/shards-panel.ts';
 import { parse, parsePlan } from '#model/text.ts';
 import sharded from '#protocols/sharded/index.ts';
 import type { Message } from '#protocols/sharded/node/state.ts';
-import { playedBranch } from '#testing/played-branch.ts';
-import { presetOf } from '#testing/scenario-run.ts';
+import { playedBranch } from '#testing/runs/played-branch.ts';
+import { presetOf } from '#testing/runs/scenario-run.ts';
 
 const worldOf = ({ moments }: Branch) => moments.at(-1)!.world;
 

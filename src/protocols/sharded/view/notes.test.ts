@@ -1,7 +1,7 @@
 /** Each note's text must be true of the run that shows it, even when its rule is off. */
 import sharded from '#protocols/sharded/index.ts';
 import type { ShardedRule } from '#protocols/sharded/node/rules.ts';
-import { testClaims } from '#testing/note-claims.ts';
+import { testClaims } from '#testing/narration/note-claims.ts';
 
 const move = { group: 'g2', shard: 0, config: 1, of: 'g1', to: 'g1', keys: 2 };
 const transaction = { group: 'g2', tid: 'c1.2/g2.3', client: 'c1', coordinator: 'g2', participants: ['g1'], to: 'g1' };

@@ -18,9 +18,9 @@ import type { ShardedObserved } from '#protocols/sharded/verify/observer.ts';
 import { randomSharded } from '#protocols/sharded/verify/random-tests.ts';
 import { envIn, type ShardedMoment, type ShardedWorld } from '#protocols/sharded/verify/records.ts';
 import { memoryOf, writtenOf } from '#protocols/shared/kit/verify/records.ts';
-import { sample } from '#testing/sample.ts';
-import { presetOf } from '#testing/scenario-run.ts';
-import { sweep } from '#testing/sweep.ts';
+import { sample } from '#testing/vitest/sample.ts';
+import { presetOf } from '#testing/runs/scenario-run.ts';
+import { sweep } from '#testing/vitest/sweep.ts';
 import { shardsPanel } from './shards-panel.ts';
 import { withStoredState } from './stored-state.ts';
 

@@ -9,8 +9,8 @@ import { expect, test } from 'vitest';
 import sharded from '#protocols/sharded/index.ts';
 import type { ScenarioId } from '#protocols/sharded/scenarios/scenarios.ts';
 import type { Message } from '#protocols/sharded/node/state.ts';
-import { playedBranch } from '#testing/played-branch.ts';
-import { sweep } from '#testing/sweep.ts';
+import { playedBranch } from '#testing/runs/played-branch.ts';
+import { sweep } from '#testing/vitest/sweep.ts';
 
 const view = sharded.views.en;
 

@@ -7,10 +7,10 @@ import type { Scenario } from '#model/trace.ts';
 import storePlugin from '#protocols/store/index.ts';
 import { REPLICATIONS } from '#protocols/store/node/settings.ts';
 import { storeScenario } from '#protocols/store/scenarios/scenarios.ts';
-import { measuredRun } from '#testing/measured-run.ts';
-import { sample } from '#testing/sample.ts';
-import { measureStore } from '#testing/store-run.ts';
-import { sweep } from '#testing/sweep.ts';
+import { measuredRun } from '#testing/runs/measured-run.ts';
+import { sample } from '#testing/vitest/sample.ts';
+import { measureStore } from '#testing/subjects/store-run.ts';
+import { sweep } from '#testing/vitest/sweep.ts';
 
 type Config = Scenario['config'];
 

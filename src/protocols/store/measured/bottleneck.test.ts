@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import type { Scenario } from '#model/trace.ts';
 import { storeScenario } from '#protocols/store/scenarios/scenarios.ts';
-import { measureStore } from '#testing/store-run.ts';
+import { measureStore } from '#testing/subjects/store-run.ts';
 import { storeBottleneck } from './bottleneck.ts';
 
 /** Each shard can serve 50 calls per second. */

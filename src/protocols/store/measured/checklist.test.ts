@@ -6,9 +6,9 @@ import { printPlan } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';
 import storePlugin from '#protocols/store/index.ts';
 import { storeScenario } from '#protocols/store/scenarios/scenarios.ts';
-import { measuredRun } from '#testing/measured-run.ts';
-import { sample } from '#testing/sample.ts';
-import { sweep } from '#testing/sweep.ts';
+import { measuredRun } from '#testing/runs/measured-run.ts';
+import { sample } from '#testing/vitest/sample.ts';
+import { sweep } from '#testing/vitest/sweep.ts';
 import { storeChecklist } from './checklist.ts';
 
 type Changes = Scenario['config'] & { readonly off?: string; readonly plan?: string };

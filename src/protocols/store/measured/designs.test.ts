@@ -1,4 +1,4 @@
-import { sweep } from '#testing/sweep.ts';
+import { sweep } from '#testing/vitest/sweep.ts';
 import { describe, expect, test } from 'vitest';
 import { assembleNew } from '#app/share/start-problem.ts';
 import { print } from '#model/text.ts';
@@ -6,8 +6,8 @@ import type { Scenario } from '#model/trace.ts';
 import storePlugin from '#protocols/store/index.ts';
 import { REPLICATIONS } from '#protocols/store/node/settings.ts';
 import { storeScenario } from '#protocols/store/scenarios/scenarios.ts';
-import { sample } from '#testing/sample.ts';
-import { measureStore, playStore } from '#testing/store-run.ts';
+import { sample } from '#testing/vitest/sample.ts';
+import { measureStore, playStore } from '#testing/subjects/store-run.ts';
 import { storeChecklist } from './checklist.ts';
 import { STORE_DESIGNS } from './designs.ts';
 import { STORE_EXPERIMENTS } from './experiments.ts';

@@ -5,9 +5,9 @@
 import { expect, test } from 'vitest';
 import { mergeHistograms, summarise } from '#model/load/histogram.ts';
 import { LATENCY_PARTS, meanParts, type LatencyParts } from '#model/load/latency-parts.ts';
-import { countBetween, type MeasuredRun } from '#testing/measured-run.ts';
-import { sample } from '#testing/sample.ts';
-import { measureStore, notesNamed, playStore } from '#testing/store-run.ts';
+import { countBetween, type MeasuredRun } from '#testing/runs/measured-run.ts';
+import { sample } from '#testing/vitest/sample.ts';
+import { measureStore, notesNamed, playStore } from '#testing/subjects/store-run.ts';
 import { storeBottleneck } from './bottleneck.ts';
 import { STORE_EXPERIMENTS, type ExperimentId } from './experiments.ts';
 

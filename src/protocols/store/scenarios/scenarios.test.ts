@@ -6,9 +6,9 @@ import { pluginFor } from '#model/plugin.ts';
 import type { Millis } from '#model/protocol.ts';
 import store from '#protocols/store/index.ts';
 import { runLogOf } from '#protocols/store/view/run-log.ts';
-import { playedBranch } from '#testing/played-branch.ts';
-import { presetOf } from '#testing/scenario-run.ts';
-import { notesNamed, type StoreMoment } from '#testing/store-run.ts';
+import { playedBranch } from '#testing/runs/played-branch.ts';
+import { presetOf } from '#testing/runs/scenario-run.ts';
+import { notesNamed, type StoreMoment } from '#testing/subjects/store-run.ts';
 
 function run(id: string, variation?: string) {
   const preset = presetOf(store, id).scenario;

@@ -5,9 +5,9 @@ import { replicaIn, type State } from '#protocols/store/node/state.ts';
 import { presetNamed } from '#model/scenario-preset.ts';
 import { REPLICATIONS } from '#protocols/store/node/settings.ts';
 import { storeScenario } from '#protocols/store/scenarios/scenarios.ts';
-import { disturbedScenarios } from '#testing/fault-schedules.ts';
-import { checkSentences, NODE, type Claim } from '#testing/sentence-claims.ts';
-import { scenarioTranscript, tell } from '#testing/story.ts';
+import { disturbedScenarios } from '#testing/generators/fault-schedules.ts';
+import { checkSentences, NODE, type Claim } from '#testing/narration/sentence-claims.ts';
+import { scenarioTranscript, tell } from '#testing/narration/story.ts';
 
 test('the opening scenario reads as recorded', async () => {
   await expect(await scenarioTranscript(store, 'one-request')).toMatchFileSnapshot('testdata/one-request.txt');

@@ -7,8 +7,8 @@ import type { ProtocolPlugin } from '#model/plugin.ts';
 import store from '#protocols/store/index.ts';
 import type { State } from '#protocols/store/node/state.ts';
 import type { Item, Message } from '#protocols/store/node/wire.ts';
-import { auditPlan, withAuditPlan, withStep } from '#testing/audits.ts';
-import { planResults } from '#testing/correction-pair.ts';
+import { auditPlan, withAuditPlan, withStep } from '#testing/checkers/audits.ts';
+import { planResults } from '#testing/runs/correction-pair.ts';
 
 const SMALL = { shards: 1, routers: 1, replication: 'primary-sync' };
 const WRITE = '300ms request c1 post /x';

@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import plugin from '#protocols/store/index.ts';
 import type { Durable, State } from '#protocols/store/node/state.ts';
 import type { Message } from '#protocols/store/node/wire.ts';
-import { planOutcome } from '#testing/plan-outcome.ts';
-import { withStep } from '#testing/planted-effects.ts';
+import { planOutcome } from '#testing/runs/plan-outcome.ts';
+import { withStep } from '#testing/checkers/planted-effects.ts';
 
 const settings = { replication: 'primary-async', shards: 1, routers: 1, rate: 30, keys: 4 };
 

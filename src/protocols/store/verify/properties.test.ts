@@ -15,10 +15,10 @@ import { RunRecord } from '#library/record.ts';
 import type { Scenario } from '#model/trace.ts';
 import plugin from '#protocols/store/index.ts';
 import { storeScenario } from '#protocols/store/scenarios/scenarios.ts';
-import { measuredRun } from '#testing/measured-run.ts';
-import { sample } from '#testing/sample.ts';
-import { failuresOf, measureStore, playStore } from '#testing/store-run.ts';
-import { sweep } from '#testing/sweep.ts';
+import { measuredRun } from '#testing/runs/measured-run.ts';
+import { sample } from '#testing/vitest/sample.ts';
+import { failuresOf, measureStore, playStore } from '#testing/subjects/store-run.ts';
+import { sweep } from '#testing/vitest/sweep.ts';
 import { storeTests } from './random-tests.ts';
 
 const ONE_SHARD = { shards: 1, rate: 80, keys: 3 };

@@ -10,9 +10,9 @@ import type { LoadResponse } from '#protocols/shared/load/node/wire.ts';
 import plugin from '#protocols/store/index.ts';
 import type { Call, Item } from '#protocols/store/node/wire.ts';
 import { storeScenario } from '#protocols/store/scenarios/scenarios.ts';
-import { measuredRun, type MeasuredRun } from '#testing/measured-run.ts';
-import { failuresOf, measureStore, playStore } from '#testing/store-run.ts';
-import { sweep } from '#testing/sweep.ts';
+import { measuredRun, type MeasuredRun } from '#testing/runs/measured-run.ts';
+import { failuresOf, measureStore, playStore } from '#testing/subjects/store-run.ts';
+import { sweep } from '#testing/vitest/sweep.ts';
 
 type AnyEffect = Effect<unknown, unknown>;
 

@@ -9,9 +9,9 @@ import type { Scenario } from '#model/trace.ts';
 import store from '#protocols/store/index.ts';
 import { storeScenario } from '#protocols/store/scenarios/scenarios.ts';
 import { wrongAnswersIn, type Observed } from '#protocols/store/verify/observer.ts';
-import { transcribe } from '#testing/guide-transcript.ts';
-import { playedBranch } from '#testing/played-branch.ts';
-import { presetOf } from '#testing/scenario-run.ts';
+import { transcribe } from '#testing/narration/guide-transcript.ts';
+import { playedBranch } from '#testing/runs/played-branch.ts';
+import { presetOf } from '#testing/runs/scenario-run.ts';
 
 const play = (scenario: Scenario, until: number): Branch =>
   playedBranch(pluginFor(store, scenario), 'one-request', { ...scenario, until });

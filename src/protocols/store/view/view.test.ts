@@ -7,7 +7,7 @@ import { RESET } from '#model/world.ts';
 import store from '#protocols/store/index.ts';
 import { REPLICATIONS } from '#protocols/store/node/settings.ts';
 import { storeScenario } from '#protocols/store/scenarios/scenarios.ts';
-import { playedBranch } from '#testing/played-branch.ts';
+import { playedBranch } from '#testing/runs/played-branch.ts';
 
 function run(settings: Scenario['config'], plan: string, until: number) {
   const scenario = storeScenario({ shards: 2, rate: 40, startAfter: 600, keys: 10, ...settings }, plan);

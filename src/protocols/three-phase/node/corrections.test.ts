@@ -1,6 +1,6 @@
 /** What clients see with each correction, and without it. */
 import threePhase from '#protocols/three-phase/index.ts';
-import { correctionPair } from '#testing/correction-pair.ts';
+import { correctionPair } from '#testing/runs/correction-pair.ts';
 import { expect, test } from 'vitest';
 
 const network = { latency: '10ms' };

@@ -7,8 +7,8 @@ import type { NodeRecord } from '#model/world.ts';
 import { ballotText } from '#protocols/shared/ballots/node/ballot.ts';
 import { operationsText } from '#protocols/shared/transactions/node/operation-text.ts';
 import type { Operation } from '#protocols/shared/transactions/node/operations.ts';
-import { cluster } from '#testing/cluster.ts';
-import { golden } from '#testing/datadriven.ts';
+import { cluster } from '#testing/runs/cluster.ts';
+import { golden } from '#testing/vitest/datadriven.ts';
 import type { Durable, Entry, Message, SiteDurable, State } from './state.ts';
 import { threePhase } from '#protocols/three-phase/three-phase.ts';
 

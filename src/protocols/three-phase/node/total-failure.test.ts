@@ -3,7 +3,7 @@ import { parsePlan } from '#model/text.ts';
 import { DEFAULT_NETWORK } from '#model/trace.ts';
 import threePhase from '#protocols/three-phase/index.ts';
 import { memoryOf, type SiteWorld } from '#protocols/three-phase/verify/records.ts';
-import { runAndCheck } from '#testing/run-and-check.ts';
+import { runAndCheck } from '#testing/runs/run-and-check.ts';
 import { decisionOf } from './turn.ts';
 
 /** n4 misses the pre-commit, and n2 and n3 fail last. Then n2 commits, but n4 is left alone before it hears of that. */

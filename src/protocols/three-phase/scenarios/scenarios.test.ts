@@ -7,13 +7,13 @@ import {
   replayScenario,
   type ScenarioExpectations,
   type ScenarioRun,
-} from '#testing/scenario-run.ts';
+} from '#testing/runs/scenario-run.ts';
 import { describe, expect } from 'vitest';
 import type { ThreePhaseObserved } from '#protocols/three-phase/verify/observer.ts';
 import threePhase from '#protocols/three-phase/index.ts';
 import type { ScenarioId } from './scenarios.ts';
 import type { NoteParams } from '#protocols/three-phase/node/notes.ts';
-import { sweep } from '#testing/sweep.ts';
+import { sweep } from '#testing/vitest/sweep.ts';
 
 type Run = ScenarioRun<ThreePhaseObserved>;
 

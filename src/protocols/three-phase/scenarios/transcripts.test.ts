@@ -1,11 +1,11 @@
 /** Transcripts of the best-known scenarios: the commands, the explanations shown, and each site's final state. */
 import type { Moment } from '#model/world.ts';
-import { golden } from '#testing/datadriven.ts';
-import { scenarioPlayer } from '#testing/scenario-player.ts';
+import { golden } from '#testing/vitest/datadriven.ts';
+import { scenarioPlayer } from '#testing/runs/scenario-player.ts';
 import { readdirSync } from 'node:fs';
 import {} from 'vitest';
 import threePhase from '#protocols/three-phase/index.ts';
-import { sweep } from '#testing/sweep.ts';
+import { sweep } from '#testing/vitest/sweep.ts';
 
 const FOLDER = new URL('./testdata/scenarios/', import.meta.url);
 

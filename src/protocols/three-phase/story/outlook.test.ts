@@ -5,8 +5,8 @@ import type { Scenario } from '#model/trace.ts';
 import type { World } from '#model/world.ts';
 import threePhase from '#protocols/three-phase/index.ts';
 import type { SiteState } from '#protocols/three-phase/node/state.ts';
-import { commitsEverywhere, threePhaseSchedules } from '#testing/commit-schedules.ts';
-import { checkOutlooks, type Future } from '#testing/outlook-check.ts';
+import { commitsEverywhere, threePhaseSchedules } from '#testing/generators/commit-schedules.ts';
+import { checkOutlooks, type Future } from '#testing/narration/outlook-check.ts';
 import { threePhaseOutlook, type ThreePhaseExpectation } from './outlook.ts';
 
 const PATIENCE_MS = 5_000;

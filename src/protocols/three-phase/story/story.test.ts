@@ -2,9 +2,9 @@ import { describe, expect, test } from 'vitest';
 import { items } from '#base/sequence.ts';
 import threePhase from '#protocols/three-phase/index.ts';
 import type { SiteState } from '#protocols/three-phase/node/state.ts';
-import { threePhaseSchedules } from '#testing/commit-schedules.ts';
-import { checkSentences, forAll, namesIn, NODES, type Claim } from '#testing/sentence-claims.ts';
-import { scenarioTranscript } from '#testing/story.ts';
+import { threePhaseSchedules } from '#testing/generators/commit-schedules.ts';
+import { checkSentences, forAll, namesIn, NODES, type Claim } from '#testing/narration/sentence-claims.ts';
+import { scenarioTranscript } from '#testing/narration/story.ts';
 
 test.each(['three-phases', 'coordinator-crash'])('the scenario %s reads as recorded', async (id) => {
   await expect(await scenarioTranscript(threePhase, id)).toMatchFileSnapshot(`testdata/${id}.txt`);

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import threePhase from '#protocols/three-phase/index.ts';
 import type { Message, State } from '#protocols/three-phase/node/state.ts';
-import { planResults } from '#testing/correction-pair.ts';
-import { withBug } from '#testing/planted-bug.ts';
+import { planResults } from '#testing/runs/correction-pair.ts';
+import { withBug } from '#testing/checkers/planted-bug.ts';
 
 const PARTS = { network: { latency: '10ms' }, servers: 3, settings: { variant: 'e3pc' } };
 const CRASH = '100ms request c1 put x 1; put y 1; 125ms crash n1';

@@ -8,7 +8,7 @@ import type { Packet, World } from '#model/world.ts';
 import { parsePlan } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';
 import { servers } from '#protocols/shared/kit/scenarios/scenario-spec.ts';
-import { runAndCheck } from '#testing/run-and-check.ts';
+import { runAndCheck } from '#testing/runs/run-and-check.ts';
 import { expect, test } from 'vitest';
 import type { ThreePhaseObserved } from './observer.ts';
 import threePhase from '#protocols/three-phase/index.ts';

@@ -9,15 +9,15 @@ import {
   expectReached,
   expectSafe,
   sampleSeeds,
-} from '#testing/random-checks.ts';
+} from '#testing/checkers/random-checks.ts';
 import { parsePlan } from '#model/text.ts';
-import { runAndCheck } from '#testing/run-and-check.ts';
+import { runAndCheck } from '#testing/runs/run-and-check.ts';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { ThreePhaseObserved } from './observer.ts';
 import threePhase from '#protocols/three-phase/index.ts';
 import { VARIANTS } from '#protocols/three-phase/node/settings.ts';
-import { sweep } from '#testing/sweep.ts';
+import { sweep } from '#testing/vitest/sweep.ts';
 import { randomThreePhase } from './random-tests.ts';
 
 sweep(VARIANTS)('%s: no property is violated, nothing throws, and most runs make progress', (variant) => {

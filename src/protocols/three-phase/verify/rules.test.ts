@@ -1,5 +1,5 @@
 /** Without each rule, a property is violated. */
-import { testRules, type Proofs } from '#testing/rule-proofs.ts';
+import { testRules, type Proofs } from '#testing/checkers/rule-proofs.ts';
 import type { RandomTests } from '#model/random-test.ts';
 import type { ThreePhaseRule } from '#protocols/three-phase/node/rules.ts';
 import threePhase from '#protocols/three-phase/index.ts';

@@ -4,7 +4,7 @@ import { play } from '#kernel/replay.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
 import type { LanesPanel, Panel, StatementsPanel, TablePanel } from '#model/panels/panels.ts';
 import type { Moment } from '#model/world.ts';
-import { presetOf } from '#testing/scenario-run.ts';
+import { presetOf } from '#testing/runs/scenario-run.ts';
 import { parsePlan } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';
 import { servers } from '#protocols/shared/kit/scenarios/scenario-spec.ts';
@@ -12,7 +12,7 @@ import { describe, expect, test } from 'vitest';
 import threePhase from '#protocols/three-phase/index.ts';
 import { colourOf, nameOf } from '#protocols/shared/transactions/node/placement.ts';
 import type { Message } from '#protocols/three-phase/node/state.ts';
-import { sweep } from '#testing/sweep.ts';
+import { sweep } from '#testing/vitest/sweep.ts';
 
 const view = threePhase.views.en;
 

@@ -1,7 +1,7 @@
 /** What clients see and disks hold with each correction, and without it. */
 import { toObject } from '#base/key-table.ts';
 import twoPhase from '#protocols/two-phase/index.ts';
-import { correctionPair, planResults, type PlanResults } from '#testing/correction-pair.ts';
+import { correctionPair, planResults, type PlanResults } from '#testing/runs/correction-pair.ts';
 import { describe, expect, test } from 'vitest';
 import type { ServerState } from './state.ts';
 

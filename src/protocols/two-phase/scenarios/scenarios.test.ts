@@ -6,14 +6,14 @@ import {
   replayScenario,
   type ScenarioExpectations,
   type ScenarioRun,
-} from '#testing/scenario-run.ts';
+} from '#testing/runs/scenario-run.ts';
 import { describe, expect, test } from 'vitest';
 import type { TwoPhaseObserved } from '#protocols/two-phase/verify/observer.ts';
 import twoPhase from '#protocols/two-phase/index.ts';
 import type { ScenarioId } from './scenarios.ts';
 import type { NoteParams } from '#protocols/two-phase/node/notes.ts';
 import type { Message } from '#protocols/two-phase/node/state.ts';
-import { sweep } from '#testing/sweep.ts';
+import { sweep } from '#testing/vitest/sweep.ts';
 
 type Run = ScenarioRun<TwoPhaseObserved>;
 

@@ -1,8 +1,8 @@
 /** Transcripts of the best-known scenarios: the commands, the explanations shown, and each server's final state. */
 import type { Moment, World } from '#model/world.ts';
 import type { LanesPanel } from '#model/panels/panels.ts';
-import { golden } from '#testing/datadriven.ts';
-import { scenarioPlayer } from '#testing/scenario-player.ts';
+import { golden } from '#testing/vitest/datadriven.ts';
+import { scenarioPlayer } from '#testing/runs/scenario-player.ts';
 import { readdirSync } from 'node:fs';
 import { test } from 'vitest';
 import twoPhase from '#protocols/two-phase/index.ts';

@@ -6,9 +6,9 @@ import type { Scenario } from '#model/trace.ts';
 import type { World } from '#model/world.ts';
 import twoPhase from '#protocols/two-phase/index.ts';
 import type { ServerState } from '#protocols/two-phase/node/state.ts';
-import { commitsEverywhere, twoPhaseSchedules } from '#testing/commit-schedules.ts';
-import { checkOutlooks, type Future } from '#testing/outlook-check.ts';
-import { tell } from '#testing/story.ts';
+import { commitsEverywhere, twoPhaseSchedules } from '#testing/generators/commit-schedules.ts';
+import { checkOutlooks, type Future } from '#testing/narration/outlook-check.ts';
+import { tell } from '#testing/narration/story.ts';
 import { twoPhaseOutlook, type TwoPhaseExpectation } from './outlook.ts';
 
 const PATIENCE_MS = 6_000;

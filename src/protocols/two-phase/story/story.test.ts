@@ -3,7 +3,7 @@ import type { Table } from '#base/table.ts';
 import { presetNamed } from '#model/scenario-preset.ts';
 import twoPhase from '#protocols/two-phase/index.ts';
 import type { ServerState } from '#protocols/two-phase/node/state.ts';
-import { twoPhaseSchedules } from '#testing/commit-schedules.ts';
+import { twoPhaseSchedules } from '#testing/generators/commit-schedules.ts';
 import {
   checkSentences,
   forAll,
@@ -12,8 +12,8 @@ import {
   untruePhrases,
   withPlantedPhrase,
   type Claim,
-} from '#testing/sentence-claims.ts';
-import { scenarioTranscript, tellScenario } from '#testing/story.ts';
+} from '#testing/narration/sentence-claims.ts';
+import { scenarioTranscript, tellScenario } from '#testing/narration/story.ts';
 
 test.each(['all-or-nothing', 'participant-crashes', 'blocked-participants'])(
   'the story %s reads as recorded',

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import twoPhase from '#protocols/two-phase/index.ts';
 import type { Message, State } from '#protocols/two-phase/node/state.ts';
-import { planResults } from '#testing/correction-pair.ts';
-import { withBug } from '#testing/planted-bug.ts';
+import { planResults } from '#testing/runs/correction-pair.ts';
+import { withBug } from '#testing/checkers/planted-bug.ts';
 
 const PARTS = { network: { latency: '10ms' }, settings: { paxosCommit: true } };
 const WRITE = '100ms request c1 put x 1; put y 2';

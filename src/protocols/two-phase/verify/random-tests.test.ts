@@ -8,8 +8,8 @@ import {
   expectReached,
   expectSafe,
   sampleSeeds,
-} from '#testing/random-checks.ts';
-import { errorsIn } from '#testing/run-and-check.ts';
+} from '#testing/checkers/random-checks.ts';
+import { errorsIn } from '#testing/runs/run-and-check.ts';
 import { expect, test } from 'vitest';
 import type { World } from '#model/world.ts';
 import type { Store } from '#protocols/shared/transactions/node/operations.ts';

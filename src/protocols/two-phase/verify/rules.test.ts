@@ -1,10 +1,10 @@
 /** Without each rule, a property is violated. */
-import { testRules, type Proofs } from '#testing/rule-proofs.ts';
+import { testRules, type Proofs } from '#testing/checkers/rule-proofs.ts';
 import { parsePlan } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';
 import { FIXED_LATENCY } from '#protocols/shared/kit/scenarios/scenario-spec.ts';
 import type { TwoPhaseRule } from '#protocols/two-phase/node/rules.ts';
-import { runAndCheck } from '#testing/run-and-check.ts';
+import { runAndCheck } from '#testing/runs/run-and-check.ts';
 import { describe, expect, test } from 'vitest';
 import twoPhase from '#protocols/two-phase/index.ts';
 import type { TwoPhaseProperty } from './properties.ts';

@@ -4,11 +4,11 @@ import { play } from '#kernel/replay.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
 import type { LanesPanel, TablePanel } from '#model/panels/panels.ts';
 import type { Moment } from '#model/world.ts';
-import { presetOf } from '#testing/scenario-run.ts';
+import { presetOf } from '#testing/runs/scenario-run.ts';
 import { expect, test } from 'vitest';
 import twoPhase from '#protocols/two-phase/index.ts';
 import type { Message } from '#protocols/two-phase/node/state.ts';
-import { sweep } from '#testing/sweep.ts';
+import { sweep } from '#testing/vitest/sweep.ts';
 
 const view = twoPhase.views.en;
 

@@ -1,5 +1,5 @@
 /** A table test for the choice between DIFF, TRUNC and SNAP, given a leader's log and a learner's last zxid. */
-import { golden } from '#testing/datadriven.ts';
+import { golden } from '#testing/vitest/datadriven.ts';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Env } from '#model/protocol.ts';

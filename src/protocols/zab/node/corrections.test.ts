@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import type { ScenarioParts } from '#app/share/scenario.ts';
 import { servers } from '#protocols/shared/kit/scenarios/scenario-spec.ts';
 import zab from '#protocols/zab/index.ts';
-import { planOutcome } from '#testing/plan-outcome.ts';
+import { planOutcome } from '#testing/runs/plan-outcome.ts';
 import { observersOf } from './settings.ts';
 import type { ServerState } from './state.ts';
 

@@ -7,7 +7,7 @@ import { assemble, type ScenarioParts } from '#app/share/scenario.ts';
 import { play } from '#kernel/replay.ts';
 import { clockSchedulerUntil } from '#kernel/schedule.ts';
 import zab from '#protocols/zab/index.ts';
-import { planOutcome } from '#testing/plan-outcome.ts';
+import { planOutcome } from '#testing/runs/plan-outcome.ts';
 import type { ZAB_CORRECTIONS } from './corrections.ts';
 import type { ServerState } from './state.ts';
 

@@ -5,9 +5,9 @@
 import { expect, test } from 'vitest';
 import { assemble, type ScenarioParts } from '#app/share/scenario.ts';
 import zab from '#protocols/zab/index.ts';
-import { planOutcome } from '#testing/plan-outcome.ts';
-import { sample } from '#testing/sample.ts';
-import { nodesIn, tell } from '#testing/story.ts';
+import { planOutcome } from '#testing/runs/plan-outcome.ts';
+import { sample } from '#testing/vitest/sample.ts';
+import { nodesIn, tell } from '#testing/narration/story.ts';
 
 interface Topology {
   /** The links that are cut. */

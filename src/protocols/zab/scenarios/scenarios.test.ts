@@ -1,12 +1,21 @@
 /** Replays every scenario to the end and checks the claims in its description. */
-import { expectVerdict, namesOf, replayScenario, type ScenarioExpectations } from '#testing/scenario-run.ts';
-import { answers, committed, leaders, notes, server, serving, synchronisations, type Run } from '#testing/zab-run.ts';
+import { expectVerdict, namesOf, replayScenario, type ScenarioExpectations } from '#testing/runs/scenario-run.ts';
+import {
+  answers,
+  committed,
+  leaders,
+  notes,
+  server,
+  serving,
+  synchronisations,
+  type Run,
+} from '#testing/subjects/zab-run.ts';
 import { describe, expect, test } from 'vitest';
 import type { ZabObserved } from '#protocols/zab/verify/observer.ts';
 import zab from '#protocols/zab/index.ts';
 import type { ScenarioId } from './scenarios.ts';
 import { zxidText } from '#protocols/zab/node/zxid.ts';
-import { sweep } from '#testing/sweep.ts';
+import { sweep } from '#testing/vitest/sweep.ts';
 
 const CLAIMS: ScenarioExpectations<ScenarioId, Run> = {
   'epoch-and-write': (run) => {

@@ -7,11 +7,11 @@ import type { Scenario } from '#model/trace.ts';
 import type { World } from '#model/world.ts';
 import type { MajorityExpectation } from '#protocols/shared/kit/story/majority-outlook.ts';
 import zab from '#protocols/zab/index.ts';
-import { PROBE, withReplacedDisk } from '#testing/fault-schedules.ts';
-import { checkOutlooks, shownOutlook, type Future } from '#testing/outlook-check.ts';
-import { sample } from '#testing/sample.ts';
-import { tell } from '#testing/story.ts';
-import { zabSchedules } from '#testing/zab-schedules.ts';
+import { PROBE, withReplacedDisk } from '#testing/generators/fault-schedules.ts';
+import { checkOutlooks, shownOutlook, type Future } from '#testing/narration/outlook-check.ts';
+import { sample } from '#testing/vitest/sample.ts';
+import { tell } from '#testing/narration/story.ts';
+import { zabSchedules } from '#testing/generators/zab-schedules.ts';
 import { zabOutlook } from './outlook.ts';
 
 /** Long enough for a server to run into initLimit and then elect a leader. */

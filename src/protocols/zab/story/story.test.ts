@@ -8,7 +8,7 @@ import { txnAt } from '#protocols/zab/node/history.ts';
 import type { ServerState } from '#protocols/zab/node/state.ts';
 import type { Txn } from '#protocols/zab/node/txn.ts';
 import { zxidOf } from '#protocols/zab/node/zxid.ts';
-import { presetOf } from '#testing/scenario-run.ts';
+import { presetOf } from '#testing/runs/scenario-run.ts';
 import {
   checkSentences,
   forAll,
@@ -17,9 +17,9 @@ import {
   withPlantedPhrase,
   type Claim,
   type Evidence,
-} from '#testing/sentence-claims.ts';
-import { nodesIn, scenarioTranscript, tell, tellScenario } from '#testing/story.ts';
-import { zabSchedules } from '#testing/zab-schedules.ts';
+} from '#testing/narration/sentence-claims.ts';
+import { nodesIn, scenarioTranscript, tell, tellScenario } from '#testing/narration/story.ts';
+import { zabSchedules } from '#testing/generators/zab-schedules.ts';
 
 test.each(['epoch-and-write', 'next-epoch', 'surviving-proposal'])('the story %s reads as recorded', async (id) => {
   await expect(await scenarioTranscript(zab, id)).toMatchFileSnapshot(`testdata/${id}.txt`);

@@ -4,7 +4,7 @@ import { Run } from '#checks/fuzz/run.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
 import { parsePlan } from '#model/text.ts';
 import zab from '#protocols/zab/index.ts';
-import { sweep } from '#testing/sweep.ts';
+import { sweep } from '#testing/vitest/sweep.ts';
 
 const EPOCHS = { acceptedEpoch: 2, currentEpoch: 2 };
 const log = ['1.1', '1.2', '2.1', '2.2'];

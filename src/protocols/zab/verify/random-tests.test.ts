@@ -8,11 +8,11 @@ import {
   expectSafe,
   sampleSeeds,
   testSpecialisedRuns,
-} from '#testing/random-checks.ts';
+} from '#testing/checkers/random-checks.ts';
 import { parse } from '#model/text.ts';
 import type { RuleId } from '#model/protocol.ts';
 import type { Planned } from '#model/trace.ts';
-import { errorsIn, runAndCheck } from '#testing/run-and-check.ts';
+import { errorsIn, runAndCheck } from '#testing/runs/run-and-check.ts';
 import { expect, test } from 'vitest';
 import zab from '#protocols/zab/index.ts';
 import { ZAB_PROPERTIES } from './properties.ts';

@@ -1,5 +1,5 @@
 /** Without each rule, a property is violated. */
-import { testRules, type Proofs } from '#testing/rule-proofs.ts';
+import { testRules, type Proofs } from '#testing/checkers/rule-proofs.ts';
 import { DEFAULT_NETWORK } from '#model/trace.ts';
 import type { ZabRule } from '#protocols/zab/node/rules.ts';
 import zab from '#protocols/zab/index.ts';

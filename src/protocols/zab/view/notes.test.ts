@@ -1,7 +1,7 @@
 /** The text of a note must be accurate even when its rule is off. */
 import zab from '#protocols/zab/index.ts';
 import type { ZabRule } from '#protocols/zab/node/rules.ts';
-import { testClaims } from '#testing/note-claims.ts';
+import { testClaims } from '#testing/narration/note-claims.ts';
 
 const ZXID = 2 ** 32 + 1;
 const epoch = { epoch: 2, leader: 'n1', learner: 'n2', acceptedEpoch: 1, currentEpoch: 1, lastZxid: ZXID, txns: 1 };

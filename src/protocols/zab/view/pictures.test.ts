@@ -5,10 +5,10 @@ import type { LogPanel, TablePanel } from '#model/panels/panels.ts';
 import { recentMoments, type StageView } from '#model/stage-view.ts';
 import zab from '#protocols/zab/index.ts';
 import { zabCommands } from '#protocols/zab/text/commands.ts';
-import { playedBranch } from '#testing/played-branch.ts';
-import { presetOf } from '#testing/scenario-run.ts';
-import { sweep } from '#testing/sweep.ts';
-import { zabSchedules } from '#testing/zab-schedules.ts';
+import { playedBranch } from '#testing/runs/played-branch.ts';
+import { presetOf } from '#testing/runs/scenario-run.ts';
+import { sweep } from '#testing/vitest/sweep.ts';
+import { zabSchedules } from '#testing/generators/zab-schedules.ts';
 import { zabStageView } from './stage.ts';
 
 const stage: StageView = zabStageView.en;

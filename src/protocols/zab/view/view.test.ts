@@ -4,7 +4,7 @@ import { play } from '#kernel/replay.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
 import type { LogPanel, Panel, PhasePanel, StatementsPanel, TablePanel } from '#model/panels/panels.ts';
 import type { Moment } from '#model/world.ts';
-import { presetOf } from '#testing/scenario-run.ts';
+import { presetOf } from '#testing/runs/scenario-run.ts';
 import { expect, test } from 'vitest';
 import type { SyncReason } from '#protocols/zab/node/choose-sync.ts';
 import zab from '#protocols/zab/index.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import plugin from '#protocols/zookeeper-lock/index.ts';
-import { correctionPair } from '#testing/correction-pair.ts';
+import { correctionPair } from '#testing/runs/correction-pair.ts';
 
 test.each(['evict x 0', 'revoke x'])(
   '%s does not deny its effect after a lost response',

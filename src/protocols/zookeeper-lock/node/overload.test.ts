@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import plugin from '#protocols/zookeeper-lock/index.ts';
-import { planOutcome } from '#testing/plan-outcome.ts';
+import { planOutcome } from '#testing/runs/plan-outcome.ts';
 
 test('clients that keep asking for sessions during a slow fsync do not crash the leader', { tags: 'slow' }, () => {
   const settings = { diskLatency: 2_000, strictFsync: false, sessionTimeout: 40, reconnectAfter: 10, tickTime: 20 };

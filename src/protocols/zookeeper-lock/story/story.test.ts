@@ -1,7 +1,7 @@
 /** @module-tag slow */
 import plugin from '#protocols/zookeeper-lock/index.ts';
 import { treeOf, type ServerState } from '#protocols/zookeeper-lock/node/state.ts';
-import { testLockStory } from '#testing/lock-story.ts';
+import { testLockStory } from '#testing/subjects/lock-story.ts';
 
 const has = (client: string, sequence: string) => (state: ServerState) =>
   treeOf(state).locks['x']?.children.some((node) => node.client === client && node.sequence === +sequence) === true;

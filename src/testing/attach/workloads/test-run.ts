@@ -5,7 +5,7 @@ import { USUAL_NEMESES } from '#cli/commands/attach/faults/random.ts';
 import { saveRun } from '#cli/commands/attach/save.ts';
 import { Tester, type TestResult } from '#cli/commands/attach/test-runs/test-run.ts';
 import { inPlaceSetup, onTestClock, type ProgramCode } from '#testing/attach/in-place.ts';
-import { commandLine } from '#testing/command-line.ts';
+import { commandLine } from '#testing/command-line/command-line.ts';
 
 /** `flags` is separated by spaces, and `faults` is the value of --faults. */
 export async function testRun(code: ProgramCode, flags: string, faults = ''): Promise<TestResult> {

@@ -6,7 +6,7 @@ import { partsOf } from '#library/scenario-parts.ts';
 import { pluginFor, type ProtocolPlugin } from '#model/plugin.ts';
 import { print } from '#model/text.ts';
 import { ImpossibleAction, Trial, TrialFailure } from '#testing/availability/trial.ts';
-import { isInSample, sample } from '#testing/sample.ts';
+import { isInSample, sample } from '#testing/vitest/sample.ts';
 import { actionsIn, extremesIn, kindOf } from './actions.ts';
 import type { Cluster } from './clusters.ts';
 import { expectFewMessages, expectService, measureRate, SETTLE_MS } from './service.ts';

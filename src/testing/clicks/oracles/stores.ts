@@ -10,8 +10,8 @@ import type { FailoverExpectation } from '#protocols/primary-backup/story/outloo
 import type { ServerState as ShardServer } from '#protocols/sharded/node/state.ts';
 import type { WriteExpectation } from '#protocols/shared/client/story/writable.ts';
 import { foldStates, storedAt, type Evidence } from '#testing/clicks/evidence.ts';
-import { Future } from '#testing/outlook-check.ts';
-import { failoverComesTrue, writesComeTrue } from '#testing/write-probe.ts';
+import { Future } from '#testing/narration/outlook-check.ts';
+import { failoverComesTrue, writesComeTrue } from '#testing/narration/write-probe.ts';
 import type { Oracle } from './oracle.ts';
 
 const futureOf = <S>({ leg: { branch }, world }: Evidence) => new Future<S>(branch.plugin, branch.scenario, world);

@@ -13,7 +13,7 @@ import {
   storedAt,
   type Evidence,
 } from '#testing/clicks/evidence.ts';
-import { Future } from '#testing/outlook-check.ts';
+import { Future } from '#testing/narration/outlook-check.ts';
 import type { Oracle } from './oracle.ts';
 
 const COORDINATOR = 'n1';

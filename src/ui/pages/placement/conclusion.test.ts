@@ -4,7 +4,7 @@ import { decodePlan, encodePlan, type LinkedPlan } from '#app/tool-pages/placeme
 import { newMembers, type Change, type Plan } from '#placement/lab/plan.ts';
 import { StatsCalculator } from '#placement/lab/stats.ts';
 import { member } from '#placement/placement.ts';
-import { sweep } from '#testing/sweep.ts';
+import { sweep } from '#testing/vitest/sweep.ts';
 import { conclude } from './conclusion.ts';
 import { crossSpots, geometryOf } from './geometry.ts';
 import { listResults } from './results.ts';

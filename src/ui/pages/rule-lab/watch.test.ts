@@ -11,9 +11,9 @@ import { plugins } from '#protocols/index.ts';
 import paxos from '#protocols/paxos/index.ts';
 import raft from '#protocols/raft/index.ts';
 import ring from '#protocols/ring/index.ts';
-import { goTo, idleLab, settled } from '#testing/idle-lab.ts';
-import { sample } from '#testing/sample.ts';
-import { sweep } from '#testing/sweep.ts';
+import { goTo, idleLab, settled } from '#testing/app/idle-lab.ts';
+import { sample } from '#testing/vitest/sample.ts';
+import { sweep } from '#testing/vitest/sweep.ts';
 import { rowsOf } from './rows.ts';
 
 test.each([

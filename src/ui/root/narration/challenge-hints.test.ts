@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { exerciseStrings } from '#app/learn/exercises/strings/en.ts';
 import { WAIT_MS } from '#app/play/stepping/wait.ts';
-import { LANGUAGES } from '#testing/languages.ts';
+import { LANGUAGES } from '#testing/languages/languages.ts';
 import { exercisePageStrings } from '#ui/pages/course/exercises/strings/en.ts';
 import { shellStrings } from '#ui/root/strings/en.ts';
 import { faultStrings } from '#ui/run/faults/strings/en.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { boxAround, overlap, type Box } from '#base/geometry.ts';
-import { sweep } from '#testing/sweep.ts';
+import { sweep } from '#testing/vitest/sweep.ts';
 import { placePopover } from './place-popover.ts';
 
 const stage: Box = { left: 0, top: 100, right: 600, bottom: 550 };

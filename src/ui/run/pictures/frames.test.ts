@@ -3,7 +3,7 @@ import { loadSource } from '#app/play/diagram/source.ts';
 import { parsePlan } from '#model/text.ts';
 import etcdLock from '#protocols/etcd-lock/index.ts';
 import raft from '#protocols/raft/index.ts';
-import { playedBranch } from '#testing/played-branch.ts';
+import { playedBranch } from '#testing/runs/played-branch.ts';
 import { flightsWithin, frameTimes, pacingOf, spanOfRounds, suggestedSeconds } from './frames.ts';
 
 test('without rounds, frames are evenly spaced and include both ends', () => {

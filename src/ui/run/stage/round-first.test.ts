@@ -11,7 +11,7 @@ import { DEFAULT_NETWORK } from '#model/trace.ts';
 import paxos from '#protocols/paxos/index.ts';
 import twoPhase from '#protocols/two-phase/index.ts';
 import zab from '#protocols/zab/index.ts';
-import { playedBranch } from '#testing/played-branch.ts';
+import { playedBranch } from '#testing/runs/played-branch.ts';
 import { nowOf } from '#ui/run/now.ts';
 import { boxAt, crosses, outlineOf } from './geometry/free-space.ts';
 import { areaOf, roomOf } from './geometry/layout.ts';

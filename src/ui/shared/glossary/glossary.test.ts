@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { ProtocolPlugin } from '#model/plugin.ts';
-import { LANGUAGES } from '#testing/languages.ts';
+import { LANGUAGES } from '#testing/languages/languages.ts';
 import { draftPlugins, plugins } from '#protocols/index.ts';
 import { explained, glossaryOf } from './glossary.ts';
 

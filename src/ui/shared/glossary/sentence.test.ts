@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { draftPlugins, plugins } from '#protocols/index.ts';
-import { scenarioBranch } from '#testing/scenario-branch.ts';
-import { sweep } from '#testing/sweep.ts';
+import { scenarioBranch } from '#testing/runs/scenario-branch.ts';
+import { sweep } from '#testing/vitest/sweep.ts';
 import { explained, glossaryOf, type Glossary } from './glossary.ts';
 import { meaningsIn, piecesOf, withPunctuation } from './sentence.ts';
 

@@ -6,7 +6,7 @@ import type { Operation } from '#checks/history.ts';
 import type { Summary, WriteStatus } from '#model/story/conclusion.ts';
 import type { Outcome, Plain } from '#model/protocol.ts';
 import raft from '#protocols/raft/index.ts';
-import { playVariation } from '#testing/golden-runs.ts';
+import { playVariation } from '#testing/runs/golden-runs.ts';
 import { clientLines } from './clients.ts';
 import { accountForWrites } from './writes.ts';
 

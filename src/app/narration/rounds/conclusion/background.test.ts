@@ -17,7 +17,7 @@ import ring from '#protocols/ring/index.ts';
 import twoPhase from '#protocols/two-phase/index.ts';
 import zab from '#protocols/zab/index.ts';
 import { alarmClaims } from '#testing/clicks/progress.ts';
-import { ALL_ROUNDS, runExperiment, type Step } from '#testing/experiment.ts';
+import { ALL_ROUNDS, runExperiment, type Step } from '#testing/narration/experiment.ts';
 
 const SUBJECTS = { raft, zab, twoPhase, ring, multiPaxos };
 type Subject = keyof typeof SUBJECTS;

@@ -8,8 +8,8 @@ import raft from '#protocols/raft/index.ts';
 import ring from '#protocols/ring/index.ts';
 import twoPhase from '#protocols/two-phase/index.ts';
 import zab from '#protocols/zab/index.ts';
-import { presetOf } from '#testing/scenario-run.ts';
-import { tell, tellScenario } from '#testing/story.ts';
+import { presetOf } from '#testing/runs/scenario-run.ts';
+import { tell, tellScenario } from '#testing/narration/story.ts';
 
 async function conclude(
   plugin: ProtocolPlugin,

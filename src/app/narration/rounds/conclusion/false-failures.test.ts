@@ -10,8 +10,8 @@ import { momentOf } from '#app/state.ts';
 import { presetNamed } from '#model/scenario-preset.ts';
 import { parsePlan } from '#model/text.ts';
 import raft from '#protocols/raft/index.ts';
-import { fromCard, fromSearch } from '#testing/own-requests.ts';
-import { tell } from '#testing/story.ts';
+import { fromCard, fromSearch } from '#testing/own-protocols/own-requests.ts';
+import { tell } from '#testing/narration/story.ts';
 import { readView } from '#testing/walk/view.ts';
 import { openLab } from '#testing/walk/walker.ts';
 

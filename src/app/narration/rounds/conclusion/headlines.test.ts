@@ -19,9 +19,9 @@ import { headlineMistakes } from '#testing/clicks/headline.ts';
 import { playStory } from '#testing/clicks/inspect.ts';
 import { screenAt } from '#testing/clicks/screen.ts';
 import { act, heal, switchOff, type Leg } from '#testing/clicks/visit.ts';
-import { playVariation } from '#testing/golden-runs.ts';
-import { presetOf } from '#testing/scenario-run.ts';
-import { tell, tellScenario } from '#testing/story.ts';
+import { playVariation } from '#testing/runs/golden-runs.ts';
+import { presetOf } from '#testing/runs/scenario-run.ts';
+import { tell, tellScenario } from '#testing/narration/story.ts';
 
 const raftStory = await playStory('raft', 'election-and-write');
 const headlineOf = (leg: Leg): string => finaleOf(leg).conclusion.text;

@@ -9,7 +9,7 @@ import zab from '#protocols/zab/index.ts';
 import { finaleOf } from '#testing/clicks/experiments.ts';
 import { FIRST_SCENARIOS, playStory, STORIES } from '#testing/clicks/inspect.ts';
 import { act } from '#testing/clicks/visit.ts';
-import { ALL_ROUNDS, runExperiment } from '#testing/experiment.ts';
+import { ALL_ROUNDS, runExperiment } from '#testing/narration/experiment.ts';
 
 /** Takes each action at the conclusion of the one before it, starting from the subject's first story. */
 async function concludeAfter(protocol: string, actions: string, story?: string): Promise<Conclusion> {

@@ -10,7 +10,7 @@ import { parsePlan } from '#model/text.ts';
 import multiPaxos from '#protocols/multi-paxos/index.ts';
 import raft from '#protocols/raft/index.ts';
 import zab from '#protocols/zab/index.ts';
-import { playedBranch } from '#testing/played-branch.ts';
+import { playedBranch } from '#testing/runs/played-branch.ts';
 import { loadConclusions } from './conclude.ts';
 
 /** In all three scenarios, n3 is the leader by then. */

@@ -15,8 +15,8 @@ import { REFUSALS } from '#protocols/ring/strings/en-phrases.ts';
 import { finaleOf } from '#testing/clicks/experiments.ts';
 import { FIRST_SCENARIOS, playStory, STORIES } from '#testing/clicks/inspect.ts';
 import { act } from '#testing/clicks/visit.ts';
-import { commandLine } from '#testing/command-line.ts';
-import { idleLab } from '#testing/idle-lab.ts';
+import { commandLine } from '#testing/command-line/command-line.ts';
+import { idleLab } from '#testing/app/idle-lab.ts';
 import { loadConclusions } from './conclude.ts';
 
 /** Takes each action at the conclusion of the one before it, starting from the subject's first story. */

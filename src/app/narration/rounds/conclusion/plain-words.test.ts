@@ -12,8 +12,8 @@ import type { Branch } from '#app/run/branch.ts';
 import { openingScenario } from '#model/scenario-preset.ts';
 import { parsePlan } from '#model/text.ts';
 import { plugins } from '#protocols/index.ts';
-import { playedBranch } from '#testing/played-branch.ts';
-import { sample } from '#testing/sample.ts';
+import { playedBranch } from '#testing/runs/played-branch.ts';
+import { sample } from '#testing/vitest/sample.ts';
 import { loadConclusions } from './conclude.ts';
 
 const CORE = ['raft', 'paxos', 'zab', 'two-phase', 'ring'];

@@ -13,8 +13,8 @@ import { parsePlan } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';
 import ring from '#protocols/ring/index.ts';
 import type { ServerDurable } from '#protocols/ring/node/state.ts';
-import { playedBranch } from '#testing/played-branch.ts';
-import { presetOf } from '#testing/scenario-run.ts';
+import { playedBranch } from '#testing/runs/played-branch.ts';
+import { presetOf } from '#testing/runs/scenario-run.ts';
 import { loadConclusions } from './conclude.ts';
 
 const STORY = presetOf(ring, 'clockwise-write').scenario;

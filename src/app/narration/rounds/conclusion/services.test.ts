@@ -17,9 +17,9 @@ import redisLock from '#protocols/redis-lock/index.ts';
 import rowLock from '#protocols/row-lock/index.ts';
 import store from '#protocols/store/index.ts';
 import zookeeperLock from '#protocols/zookeeper-lock/index.ts';
-import { goldenAsync, playVariation } from '#testing/golden-runs.ts';
-import { Future } from '#testing/outlook-check.ts';
-import { sample } from '#testing/sample.ts';
+import { goldenAsync, playVariation } from '#testing/runs/golden-runs.ts';
+import { Future } from '#testing/narration/outlook-check.ts';
+import { sample } from '#testing/vitest/sample.ts';
 import { loadConclusions } from './conclude.ts';
 
 const PLUGINS = [

@@ -5,8 +5,8 @@ import raft from '#protocols/raft/index.ts';
 import ring from '#protocols/ring/index.ts';
 import twoPhase from '#protocols/two-phase/index.ts';
 import zab from '#protocols/zab/index.ts';
-import { playVariation } from '#testing/golden-runs.ts';
-import { sweep } from '#testing/sweep.ts';
+import { playVariation } from '#testing/runs/golden-runs.ts';
+import { sweep } from '#testing/vitest/sweep.ts';
 import { settledEvent } from './settle.ts';
 
 sweep([

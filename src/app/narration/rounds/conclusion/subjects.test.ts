@@ -10,7 +10,7 @@ import raft from '#protocols/raft/index.ts';
 import ring from '#protocols/ring/index.ts';
 import twoPhase from '#protocols/two-phase/index.ts';
 import zab from '#protocols/zab/index.ts';
-import { goldenAsync, playVariation } from '#testing/golden-runs.ts';
+import { goldenAsync, playVariation } from '#testing/runs/golden-runs.ts';
 import { loadConclusions } from './conclude.ts';
 
 async function describeConclusion(branch: Branch): Promise<string> {

@@ -14,7 +14,7 @@ import raft from '#protocols/raft/index.ts';
 import ring from '#protocols/ring/index.ts';
 import twoPhase from '#protocols/two-phase/index.ts';
 import zab from '#protocols/zab/index.ts';
-import { disturbedScenarios } from '#testing/fault-schedules.ts';
+import { disturbedScenarios } from '#testing/generators/fault-schedules.ts';
 import { loadConclusions } from './conclude.ts';
 
 const EVENTS = 600;

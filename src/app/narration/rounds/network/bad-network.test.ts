@@ -8,8 +8,8 @@ import paxos from '#protocols/paxos/index.ts';
 import raft from '#protocols/raft/index.ts';
 import twoPhase from '#protocols/two-phase/index.ts';
 import zab from '#protocols/zab/index.ts';
-import { commandLine } from '#testing/command-line.ts';
-import { playVariation } from '#testing/golden-runs.ts';
+import { commandLine } from '#testing/command-line/command-line.ts';
+import { playVariation } from '#testing/runs/golden-runs.ts';
 
 const STORIES = {
   raft: [raft, 'election-and-write'],

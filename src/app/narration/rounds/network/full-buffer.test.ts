@@ -6,7 +6,7 @@ import { firstBranch } from '#app/run/branch.ts';
 import { assemble } from '#app/share/scenario.ts';
 import raft from '#protocols/raft/index.ts';
 import { plugins } from '#protocols/index.ts';
-import { commandLine } from '#testing/command-line.ts';
+import { commandLine } from '#testing/command-line/command-line.ts';
 
 const ELECTION = '0s fire n1 election';
 const LONG_PAUSE = [ELECTION, '2s pause n2,n3', '60s request c1>n1 put x 2', '67s resume n2,n3'];

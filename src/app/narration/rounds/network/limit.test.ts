@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { controllerOf } from '#app/play/stepping/controller.ts';
 import multiPaxos from '#protocols/multi-paxos/index.ts';
 import raft from '#protocols/raft/index.ts';
-import { ALL_ROUNDS, runExperiment } from '#testing/experiment.ts';
+import { ALL_ROUNDS, runExperiment } from '#testing/narration/experiment.ts';
 
 test.each([
   ['Raft', raft, ['pause n1', 'pause n2']],

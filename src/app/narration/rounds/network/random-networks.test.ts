@@ -16,8 +16,8 @@ import raft from '#protocols/raft/index.ts';
 import ring from '#protocols/ring/index.ts';
 import twoPhase from '#protocols/two-phase/index.ts';
 import zab from '#protocols/zab/index.ts';
-import { checkNetworkClaims } from '#testing/network-claims.ts';
-import { tell, type Told } from '#testing/story.ts';
+import { checkNetworkClaims } from '#testing/narration/network-claims.ts';
+import { tell, type Told } from '#testing/narration/story.ts';
 
 const UNTIL_MS = 3_000;
 const numRuns = 20;

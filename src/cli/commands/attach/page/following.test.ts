@@ -2,7 +2,7 @@
  * Tests a page that follows a live run: what it shows, and how its commands affect the programs.
  * @module-tag slow
  */
-import { sampleSeeds } from '#testing/random-checks.ts';
+import { sampleSeeds } from '#testing/checkers/random-checks.ts';
 import { Writable } from 'node:stream';
 import fc from 'fast-check';
 import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';

@@ -10,8 +10,8 @@ import type { MicroOperation } from '#protocols/attached/node/requests.ts';
 import { attachedSource } from '#protocols/index.ts';
 import { inPlaceLauncher, onTestClock, type ProgramCode } from '#testing/attach/in-place.ts';
 import * as programs from '#testing/attach/workloads/programs.ts';
-import { splitArguments } from '#testing/command-line.ts';
-import { sweep } from '#testing/sweep.ts';
+import { splitArguments } from '#testing/command-line/command-line.ts';
+import { sweep } from '#testing/vitest/sweep.ts';
 
 await Promise.all([attachedSource.load(), import('./maelstrom.ts'), import('#cli/commands/attach/modes.ts')]);
 

@@ -33,9 +33,9 @@ import {
   type BankEvent,
   type BankMessage,
   type BankState,
-} from '#testing/bank.ts';
-import { errorsIn } from '#testing/run-and-check.ts';
-import { randomTest } from '#testing/random-run.ts';
+} from '#testing/toy-protocols/bank.ts';
+import { errorsIn } from '#testing/runs/run-and-check.ts';
+import { randomTest } from '#testing/generators/random-run.ts';
 import { opOf } from './command.ts';
 import type { Applied, Group } from './group.ts';
 

@@ -2,8 +2,8 @@ import { describe, expect, test } from 'vitest';
 import { play } from '#kernel/replay.ts';
 import { clockSchedulerUntil } from '#kernel/schedule.ts';
 import type { Scenario } from '#model/trace.ts';
-import { loadedScenario, loadedServer } from '#testing/loaded-server.ts';
-import { countBetween, measuredRun } from '#testing/measured-run.ts';
+import { loadedScenario, loadedServer } from '#testing/toy-protocols/loaded-server.ts';
+import { countBetween, measuredRun } from '#testing/runs/measured-run.ts';
 import { OFFICE_ADDRESS } from './users.ts';
 import type { LoadMessage } from './wire.ts';
 

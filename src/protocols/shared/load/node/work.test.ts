@@ -1,13 +1,13 @@
 /** @module-tag slow */
-import { sweep } from '#testing/sweep.ts';
+import { sweep } from '#testing/vitest/sweep.ts';
 import { describe, expect, test } from 'vitest';
 import { apply } from '#kernel/kernel.ts';
 import { play } from '#kernel/replay.ts';
 import { clockSchedulerUntil } from '#kernel/schedule.ts';
 import type { Env } from '#model/protocol.ts';
 import type { Scenario } from '#model/trace.ts';
-import { loadedScenario, loadedServer } from '#testing/loaded-server.ts';
-import { countBetween, measuredRun } from '#testing/measured-run.ts';
+import { loadedScenario, loadedServer } from '#testing/toy-protocols/loaded-server.ts';
+import { countBetween, measuredRun } from '#testing/runs/measured-run.ts';
 import { serviceTime, VARIATION } from './service-time.ts';
 import type { LoadMessage } from './wire.ts';
 import { withWork } from './work.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { assemble } from '#app/share/scenario.ts';
-import { loadedServer } from '#testing/loaded-server.ts';
+import { loadedServer } from '#testing/toy-protocols/loaded-server.ts';
 import { loadCommands, parseSlowdown } from './commands.ts';
 
 test.each([

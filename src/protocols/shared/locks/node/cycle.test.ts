@@ -2,7 +2,7 @@
 import { parsePlan } from '#model/text.ts';
 import { lockCommands } from '#protocols/shared/locks/text/commands.ts';
 import rowLock from '#protocols/row-lock/index.ts';
-import { answersTo, notesIn, replayScenario } from '#testing/scenario-run.ts';
+import { answersTo, notesIn, replayScenario } from '#testing/runs/scenario-run.ts';
 import { expect, test } from 'vitest';
 import type { CycleNotes } from './notes.ts';
 

@@ -12,7 +12,7 @@ import chubby from '#protocols/chubby/index.ts';
 import consulLock from '#protocols/consul-lock/index.ts';
 import etcdLock from '#protocols/etcd-lock/index.ts';
 import zookeeperLock from '#protocols/zookeeper-lock/index.ts';
-import { runAndCheck } from '#testing/run-and-check.ts';
+import { runAndCheck } from '#testing/runs/run-and-check.ts';
 
 /** The lock is granted, released, handed to a waiter, and taken from a holder whose session has expired. */
 const plan = [

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { LogCell, LogRow } from '#model/panels/panels.ts';
 import { panelsOf } from '#app/plugins/plugin-view.ts';
 import raft from '#protocols/raft/index.ts';
-import { playedBranch } from '#testing/played-branch.ts';
+import { playedBranch } from '#testing/runs/played-branch.ts';
 import { logs } from '#ui/run/panels/strings/en-tabs.ts';
 import { describeCell, describeSnapshot, type CellContext } from './cell-content.ts';
 import { foldColumns } from './folds.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import '#testing/languages.ts';
+import '#testing/languages/languages.ts';
 import { CHINESE } from '#translations/zh-Hans/zh-text.ts';
 import { defaultRemark } from './default-remark.ts';
 

@@ -6,7 +6,7 @@
 import { describe, expect, test } from 'vitest';
 import { openingScenario } from '#model/scenario-preset.ts';
 import { plugins } from '#protocols/index.ts';
-import { runsAllCases, sample } from '#testing/sample.ts';
+import { runsAllCases, sample } from '#testing/vitest/sample.ts';
 import { findProblems, type Situation } from '#testing/controls/checks.ts';
 import { listControls, type Control } from '#testing/controls/controls.ts';
 import { changeSetting } from './rerun.ts';

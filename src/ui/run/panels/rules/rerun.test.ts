@@ -4,7 +4,7 @@ import { DEFAULT_NETWORK, type Scenario } from '#model/trace.ts';
 import type { Setting } from '#model/protocol.ts';
 import primaryBackup from '#protocols/primary-backup/index.ts';
 import zab from '#protocols/zab/index.ts';
-import { goTo, idleLab } from '#testing/idle-lab.ts';
+import { goTo, idleLab } from '#testing/app/idle-lab.ts';
 import { rerun, withRuleToggled, withSetting } from './rerun.ts';
 
 afterEach(() => void vi.unstubAllGlobals());

@@ -4,13 +4,13 @@ import { challengeNamed } from '#app/learn/exercises/link.ts';
 import { placeIn } from '#app/learn/guide/place.ts';
 import { startGuide } from '#app/learn/open/guide.ts';
 import { openFragment } from '#app/site/address/address.ts';
-import { pressOn } from '#testing/presses.ts';
+import { pressOn } from '#testing/narration/presses.ts';
 import { controllerOf } from '#app/play/stepping/controller.ts';
 import { presetNamed } from '#model/scenario-preset.ts';
 import { plugins } from '#protocols/index.ts';
 import raft from '#protocols/raft/index.ts';
-import { eventually } from '#testing/eventually.ts';
-import { goTo, idleLab } from '#testing/idle-lab.ts';
+import { eventually } from '#testing/vitest/eventually.ts';
+import { goTo, idleLab } from '#testing/app/idle-lab.ts';
 import { canSwitchOn, switchRule } from './switch-rule.ts';
 
 afterEach(() => void vi.unstubAllGlobals());

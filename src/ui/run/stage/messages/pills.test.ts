@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import sharded from '#protocols/sharded/index.ts';
-import { playedBranch } from '#testing/played-branch.ts';
+import { playedBranch } from '#testing/runs/played-branch.ts';
 import { roomOf } from '#ui/run/stage/geometry/layout.ts';
 import { layoutGroups } from '#ui/run/stage/layers/group-layout.ts';
 import { stageStrings } from '#ui/run/stage/strings/en.ts';

@@ -3,7 +3,7 @@ import { readingOf } from '#app/narration/rounds/stops.ts';
 import type { StageView } from '#model/stage-view.ts';
 import raft from '#protocols/raft/index.ts';
 import { raftStageView } from '#protocols/raft/view/stage.ts';
-import { playedBranch } from '#testing/played-branch.ts';
+import { playedBranch } from '#testing/runs/played-branch.ts';
 import { completedCounter, isReached } from './counters.ts';
 
 test('the counter of a joint configuration is full only with both majorities', async () => {

@@ -9,7 +9,7 @@ import raft from '#protocols/raft/index.ts';
 import threePhase from '#protocols/three-phase/index.ts';
 import twoPhase from '#protocols/two-phase/index.ts';
 import zab from '#protocols/zab/index.ts';
-import { playedBranch } from '#testing/played-branch.ts';
+import { playedBranch } from '#testing/runs/played-branch.ts';
 import { nowOf } from '#ui/run/now.ts';
 import { roomOf } from '#ui/run/stage/geometry/layout.ts';
 import { layoutTorn, layoutWhole, type Plan } from '#ui/run/stage/ground/ground-layout.ts';

@@ -6,8 +6,8 @@ import type { ScenarioPreset } from '#model/scenario-preset.ts';
 import type { Moment } from '#model/world.ts';
 import { plugins } from '#protocols/index.ts';
 import raft from '#protocols/raft/index.ts';
-import { replayScenario } from '#testing/scenario-run.ts';
-import { sweep } from '#testing/sweep.ts';
+import { replayScenario } from '#testing/runs/scenario-run.ts';
+import { sweep } from '#testing/vitest/sweep.ts';
 import { longestTimeout } from './longest.ts';
 
 /** Yields how full each timer ring is at each moment. */

@@ -1,6 +1,6 @@
 import { panelsOf } from '#app/plugins/plugin-view.ts';
 import twoPhase from '#protocols/two-phase/index.ts';
-import { playedBranch } from '#testing/played-branch.ts';
+import { playedBranch } from '#testing/runs/played-branch.ts';
 import { expect, test } from 'vitest';
 import type { Lane, LaneMark } from '#model/panels/panels.ts';
 import {

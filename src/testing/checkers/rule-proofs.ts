@@ -12,8 +12,8 @@ import { parsePlan } from '#model/text.ts';
 import { DEFAULT_NETWORK, type Scenario } from '#model/trace.ts';
 import { silencingActions, violatingRun } from './harmless-actions.ts';
 import { checkRandomTest, consecutiveSeeds } from './random-checks.ts';
-import { sample } from './sample.ts';
-import { sweep } from './sweep.ts';
+import { sample } from '#testing/vitest/sample.ts';
+import { sweep } from '#testing/vitest/sweep.ts';
 
 /** One of `seeds` random tests, starting at the seed `from`, violates the property. */
 interface RandomProof {

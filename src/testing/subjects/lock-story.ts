@@ -4,10 +4,10 @@ import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Planned, Scenario } from '#model/trace.ts';
 import type { ClientState } from '#protocols/shared/locks/node/client-turn.ts';
 import type { ResourceState } from '#protocols/shared/locks/node/resource.ts';
-import { Draws, faultSchedule } from './fault-schedules.ts';
-import { presetOf } from './scenario-run.ts';
-import { checkSentences, untruePhrases, withPlantedPhrase, type Claim } from './sentence-claims.ts';
-import { scenarioTranscript, tellScenario } from './story.ts';
+import { Draws, faultSchedule } from '#testing/generators/fault-schedules.ts';
+import { presetOf } from '#testing/runs/scenario-run.ts';
+import { checkSentences, untruePhrases, withPlantedPhrase, type Claim } from '#testing/narration/sentence-claims.ts';
+import { scenarioTranscript, tellScenario } from '#testing/narration/story.ts';
 
 /** The state of a server that keeps its locks in a Raft or Multi-Paxos log. */
 export type WithStore<S> = { readonly log: { readonly machine: { readonly store: S } } };

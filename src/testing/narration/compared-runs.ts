@@ -17,7 +17,7 @@ import type { ProtocolPlugin } from '#model/plugin.ts';
 import { openingScenario, presetNamed } from '#model/scenario-preset.ts';
 import { plugins } from '#protocols/index.ts';
 import { choicesOf } from './experiment.ts';
-import { idleLab, settled } from './idle-lab.ts';
+import { idleLab, settled } from '#testing/app/idle-lab.ts';
 
 const MOST_PRESSES = 250;
 

@@ -10,7 +10,7 @@ import type { Machine } from '#protocols/store/node/machine-state.ts';
 import type { StoreClaims } from '#protocols/store/node/notes.ts';
 import { replicaIn, type Durable, type State } from '#protocols/store/node/state.ts';
 import type { Item, Message, Operation } from '#protocols/store/node/wire.ts';
-import { measuredRun, type MeasuredRun } from './measured-run.ts';
+import { measuredRun, type MeasuredRun } from '#testing/runs/measured-run.ts';
 
 export type StoreMoment = Moment<State, Message, Durable>;
 

@@ -10,9 +10,9 @@ import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Moment } from '#model/world.ts';
 import type { LockObserved } from '#protocols/shared/locks/verify/observed.ts';
 import { expect, test } from 'vitest';
-import { isInSample, sample } from './sample.ts';
-import { answersTo, expectVerdict, replayScenario, type ScenarioRun } from './scenario-run.ts';
-import { sweep } from './sweep.ts';
+import { isInSample, sample } from '#testing/vitest/sample.ts';
+import { answersTo, expectVerdict, replayScenario, type ScenarioRun } from '#testing/runs/scenario-run.ts';
+import { sweep } from '#testing/vitest/sweep.ts';
 
 export type LockRun<O = unknown> = ScenarioRun<LockObserved<O>>;
 

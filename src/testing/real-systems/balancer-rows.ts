@@ -1,7 +1,7 @@
 /** Reads the measurements of real nginx and HAProxy in balancing/testdata. */
 import { readFileSync } from 'node:fs';
 
-const FOLDER = new URL('../balancing/testdata/', import.meta.url);
+const FOLDER = new URL('../../balancing/testdata/', import.meta.url);
 
 /** The rows of a table, without comments or the header. */
 export function measuredRows(name: string): [string, string, string, string, string][] {

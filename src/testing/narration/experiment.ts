@@ -12,7 +12,7 @@ import type { Choice } from '#model/choice.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { openingScenario } from '#model/scenario-preset.ts';
 import { parse } from '#model/text.ts';
-import { goTo, idleLab } from './idle-lab.ts';
+import { goTo, idleLab } from '#testing/app/idle-lab.ts';
 
 export const ALL_ROUNDS = 40;
 

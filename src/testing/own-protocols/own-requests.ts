@@ -18,7 +18,7 @@ import { openingScenario } from '#model/scenario-preset.ts';
 import type { Scenario } from '#model/trace.ts';
 import type { World } from '#model/world.ts';
 import { plugins } from '#protocols/index.ts';
-import { idleLab } from './idle-lab.ts';
+import { idleLab } from '#testing/app/idle-lab.ts';
 
 const PATIENCE_MS = 10_000;
 

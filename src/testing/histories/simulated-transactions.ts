@@ -1,8 +1,8 @@
 /** Generates seeded transaction histories of a serial store, for tests and benchmarks. */
 import type { HistoryEvent } from '#checks/histories/event.ts';
-import { simulateHistory } from '#checks/linearizability/simulated.ts';
+import { simulateHistory } from './simulated-history.ts';
 import type { Plain } from '#model/protocol.ts';
-import type { Workload } from './workload.ts';
+import type { Workload } from '#checks/transactions/workload.ts';
 
 export interface TransactionSimulation {
   readonly workload: Workload;

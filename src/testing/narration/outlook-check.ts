@@ -15,8 +15,8 @@ import type { Prediction } from '#model/story/story.ts';
 import { printPlan } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';
 import { LIMITS, type Moment, type World } from '#model/world.ts';
-import { PROBE } from './fault-schedules.ts';
-import { playUntil } from './run-texts.ts';
+import { PROBE } from '#testing/generators/fault-schedules.ts';
+import { playUntil } from '#testing/languages/run-texts.ts';
 
 /** One possible future of a world, with the notes and replies that it has produced. */
 export class Future<S = unknown> {

@@ -1,6 +1,6 @@
 /** For each history model: a request generator, a correct object and a faulty one. */
 import type { Rng } from '#base/rng.ts';
-import type { RequestedOperation, Respond } from '#checks/linearizability/simulated.ts';
+import type { RequestedOperation, Respond } from './simulated-history.ts';
 import type { Plain } from '#model/protocol.ts';
 
 /** The objects are implemented independently of the model. */

@@ -4,7 +4,7 @@ import type { ZabObserved } from '#protocols/zab/verify/observer.ts';
 import zab from '#protocols/zab/index.ts';
 import type { NoteParams } from '#protocols/zab/node/notes.ts';
 import { zxidText } from '#protocols/zab/node/zxid.ts';
-import { answersTo, notesIn, type ScenarioRun } from './scenario-run.ts';
+import { answersTo, notesIn, type ScenarioRun } from '#testing/runs/scenario-run.ts';
 
 export type Run = ScenarioRun<ZabObserved>;
 

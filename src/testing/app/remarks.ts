@@ -8,8 +8,8 @@ import { NEWEST_FORMAT } from '#app/share/format.ts';
 import { openFileText } from '#app/site/address/address.ts';
 import { assert } from '#base/assert.ts';
 import { plugins } from '#protocols/index.ts';
-import { readView } from './walk/view.ts';
-import { openLab } from './walk/walker.ts';
+import { readView } from '#testing/walk/view.ts';
+import { openLab } from '#testing/walk/walker.ts';
 
 const MAX_PRESSES = 80;
 

@@ -12,8 +12,8 @@ import { goalTest } from '#checks/goals/goals.ts';
 import type { Goal } from '#model/story/guide.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Round } from '#model/story/story.ts';
-import { idleLab } from './idle-lab.ts';
-import { presetOf } from './scenario-run.ts';
+import { idleLab } from '#testing/app/idle-lab.ts';
+import { presetOf } from '#testing/runs/scenario-run.ts';
 
 const MAX_PRESSES = 50;
 

@@ -12,7 +12,7 @@ import { sentence, TextError } from '#model/sentence.ts';
 import { parseMillis, print } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';
 import type { Moment } from '#model/world.ts';
-import type { Answer } from './datadriven.ts';
+import type { Answer } from '#testing/vitest/datadriven.ts';
 import { presetOf } from './scenario-run.ts';
 
 /** `quiet` lists routine notes to omit. `shows` adds commands. */

@@ -4,7 +4,7 @@ import { assemble, type ScenarioParts } from '#app/share/scenario.ts';
 import type { Report } from '#model/load/load.ts';
 import balancer from '#protocols/balancer/index.ts';
 import store from '#protocols/store/index.ts';
-import { measuredRun } from './measured-run.ts';
+import { measuredRun } from '#testing/runs/measured-run.ts';
 
 /** Four seconds of 60 requests per second. One server is paused during the second that starts at 2 s. */
 export function smallLoadTest({ settings, ...parts }: ScenarioParts = {}): RunSpec {

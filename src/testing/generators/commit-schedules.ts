@@ -1,7 +1,7 @@
 /** Random schedules of transactions and faults for the commit protocols, and the probe that tests their outlooks. */
 import type { Scenario } from '#model/trace.ts';
 import { faultSchedule, PROBE, type Draws, type ScheduleKind } from './fault-schedules.ts';
-import type { Future } from './outlook-check.ts';
+import type { Future } from '#testing/narration/outlook-check.ts';
 
 /** With at most four participants, these keys involve all of them. */
 const EVERY_KEY = 'put w 9; put x 9; put y 9; put z 9';

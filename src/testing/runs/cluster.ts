@@ -15,7 +15,7 @@ import { parse, parseMillis } from '#model/text.ts';
 import { DEFAULT_NETWORK, type Scenario } from '#model/trace.ts';
 import { explainRefusal } from '#model/strings/strings.ts';
 import type { Moment, NodeRecord, World } from '#model/world.ts';
-import type { Answer } from './datadriven.ts';
+import type { Answer } from '#testing/vitest/datadriven.ts';
 
 export interface ClusterText<S, M, D> {
   message(message: M): string;

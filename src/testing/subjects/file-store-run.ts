@@ -15,7 +15,7 @@ import type { FileMoment, FileWorld } from '#protocols/file-store/verify/health.
 import type { Observed } from '#protocols/file-store/verify/observer.ts';
 import { FIXED_LATENCY } from '#protocols/shared/kit/scenarios/scenario-spec.ts';
 import { expect } from 'vitest';
-import { errorsIn } from './run-and-check.ts';
+import { errorsIn } from '#testing/runs/run-and-check.ts';
 
 export interface FileRunOptions {
   readonly config?: Scenario['config'];

@@ -3,7 +3,7 @@ import { BUILD } from '#hosts/build.ts';
 import { nodeLoop } from '#hosts/nodes/node-loop.ts';
 import type { ToNode } from '#hosts/nodes/wire.ts';
 import type { Protocol } from '#model/protocol.ts';
-import { gossip } from './gossip.ts';
+import { gossip } from '#testing/toy-protocols/gossip.ts';
 
 const receive = nodeLoop(
   BUILD,

@@ -15,7 +15,7 @@ import { nodesFor } from '#protocols/balancer/node/settings.ts';
 import type { ServerNoteParams } from '#protocols/balancer/node/state.ts';
 import type { WorkNoteParams } from '#protocols/shared/load/node/work-state.ts';
 import type { ProxyNoteParams } from '#protocols/shared/proxy/node/notes.ts';
-import { errorsIn } from './run-and-check.ts';
+import { errorsIn } from '#testing/runs/run-and-check.ts';
 
 type Notes = ProxyNoteParams & ServerNoteParams & WorkNoteParams;
 type Stamped<T> = T & { readonly node: NodeId; readonly time: Millis };

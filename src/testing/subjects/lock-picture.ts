@@ -7,7 +7,7 @@ import type { LockPanel } from '#model/panels/panels.ts';
 import type { Millis } from '#model/protocol.ts';
 import type { Scenario } from '#model/trace.ts';
 import type { Moment } from '#model/world.ts';
-import { presetOf } from './scenario-run.ts';
+import { presetOf } from '#testing/runs/scenario-run.ts';
 
 export function lockPictures(plugin: ProtocolPlugin) {
   return (id: string, time: Millis, changes: Partial<Scenario> = {}): LockPanel => {

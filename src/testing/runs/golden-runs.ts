@@ -3,7 +3,7 @@ import { fileURLToPath } from 'node:url';
 import type { Branch } from '#app/run/branch.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { parsePlan } from '#model/text.ts';
-import { golden, rewrite } from './datadriven.ts';
+import { golden, rewrite } from '#testing/vitest/datadriven.ts';
 import { playedBranch } from './played-branch.ts';
 import { presetOf } from './scenario-run.ts';
 

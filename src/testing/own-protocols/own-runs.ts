@@ -4,7 +4,7 @@ import type { Language } from '#model/language.ts';
 import type { OwnPlugin } from '#model/own-tests.ts';
 import type { ScenarioPreset } from '#model/scenario-preset.ts';
 import { traceUntil } from '#model/trace.ts';
-import { playUntil } from './run-texts.ts';
+import { playUntil } from '#testing/languages/run-texts.ts';
 
 const MAX_EVENTS = 5_000;
 

@@ -8,8 +8,8 @@ import { play } from '#kernel/replay.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Params, RuleId } from '#model/protocol.ts';
 import type { RandomTest, RandomTests } from '#model/random-test.ts';
-import { errorsIn, runAndCheck, type CheckResult } from './run-and-check.ts';
-import { sweep } from './sweep.ts';
+import { errorsIn, runAndCheck, type CheckResult } from '#testing/runs/run-and-check.ts';
+import { sweep } from '#testing/vitest/sweep.ts';
 
 /** Seeds that follow from the seed of the property tests. */
 export function sampleSeeds(count: number): readonly number[] {
