@@ -132,9 +132,9 @@ test('control characters in a client command never reach the terminal', { tags: 
 
 test('run reports the same linearizability verdict as check', async () => {
   const promised = await call('run raft --scenario duplicate-request-broken --json');
-  const { laws: properties, linearizable, link } = JSON.parse(promised.out);
+  const { propertyDetails, linearizable, link } = JSON.parse(promised.out);
   expect([promised.code, linearizable]).toEqual([1, false]);
-  expect(properties.linearizability).toMatch(/^event \d+, \d+ms: No order of the operations/);
+  expect(propertyDetails.linearizability.failure).toMatch(/^No order of the operations/);
   expect((await call(`check ${link}`)).code).toBe(1);
   const stale = await call('run zab --scenario stale-read');
   expect([stale.code, stale.out]).toEqual([

@@ -1,7 +1,6 @@
 /** Reports a run, either as a JSON document or as a few lines of text. */
 import { tellFullBuffer, tellLimit } from '#app/narration/rounds/network/limit.ts';
 import { storyStrings } from '#app/narration/rounds/strings/en.ts';
-import { violationText } from '#app/plugins/property-strings.ts';
 import { transcriptOf } from '#app/narration/rounds/transcript.ts';
 import { describeRulesOff, rulesOff } from '#app/narration/rules/rules-off.ts';
 import { nameRecordedOperations } from '#app/narration/verdicts/operation-names.ts';
@@ -60,17 +59,8 @@ export function createReport(
   { link, headline, earlyEnd, story, remarks = [] }: Output,
 ): Report {
   const { scenario } = trace;
-  const { violated, laws: properties, nothingToJudge, linearizable, undecided, lostWrites, states } = record.verdicts();
+  const { violated, linearizable, undecided, lostWrites, states } = record.verdicts();
   const { now, leaders, committed, ...report } = record.report();
-  const said = Object.entries(properties).map(([property, state]) => {
-    const verdict = violated.find((one) => one.property === property);
-    if (verdict === undefined) return [property, state] as const;
-    const { seq, params } = verdict;
-    return [
-      property,
-      strings.violatedAt(seq, record.timeOf(seq), violationText(plugin, LANGUAGE, property, params)),
-    ] as const;
-  });
   const off = rulesOff({ plugin, scenario }, LANGUAGE, { violated });
   const document: RunDocument = {
     protocol: shortName(scenario.protocol),
@@ -80,9 +70,7 @@ export function createReport(
     committed,
     nodes: record.servers(),
     ...report,
-    laws: Object.fromEntries(said),
     ...states,
-    nothingToJudge,
     linearizable,
     undecided,
     lostWrites,
@@ -235,7 +223,7 @@ function propertyLines(document: RunDocument): readonly string[] {
   });
   return [
     ...(outcome.state === 'failed-not-guaranteed' ? [headed('outcome', outcome.text)] : []),
-    ...(violated.length === 0 ? [headed('properties', stateCounts(document, document.nothingToJudge))] : violated),
+    ...(violated.length === 0 ? [headed('properties', stateCounts(document))] : violated),
     ...unguaranteedLines(document).map((line) => headed('failed', line)),
     ...(violated.length === 0 ? unmetPremiseLines(document).map((line) => headed('unchecked', line)) : []),
     ...(undecided === null || operations.length === 0 ? [] : [headed('clients', strings.undecided[undecided])]),

@@ -1,4 +1,4 @@
-/** The JSON documents that commands print. Scripts read them, so fields must never be renamed. */
+/** The JSON documents that commands print. Scripts read them, so a change to a documented field needs an upgrade step. */
 import type { RuleOff } from '#app/narration/rules/rules-off.ts';
 import type { PlaceResult, PropertyStates, RoundsResult, RunReport, RunResult } from '#library/types.ts';
 import type { Plain, RuleId } from '#model/protocol.ts';
@@ -12,7 +12,7 @@ export interface RunDocument
     RunReport,
     PropertyStates,
     Partial<Omit<RoundsResult, 'notes'>>,
-    Pick<RunResult, 'nothingToJudge' | 'linearizable' | 'undecided' | 'lostWrites' | 'withoutEffect'> {
+    Pick<RunResult, 'linearizable' | 'undecided' | 'lostWrites' | 'withoutEffect'> {
   readonly protocol: string;
   readonly events: number;
   /** Absent if the run has all the rules. */
@@ -23,8 +23,6 @@ export interface RunDocument
   readonly earlyEnd?: string;
   /** The state of each server, with fields named as in the protocol's paper. */
   readonly nodes: RunResult['servers'];
-  /** For each property and the guaranteed consistency model: 'holds', 'unjudged', or when and how it was violated. */
-  readonly laws: { readonly [property: string]: string };
   /** These three are present only if the run has them. Only `replay` has `next`. */
   readonly title?: string;
   readonly remarks?: readonly string[];
@@ -90,16 +88,10 @@ export interface ExploreDocument extends PropertyStates {
   /** True if every schedule within the bounds was searched. */
   readonly complete: boolean;
   readonly end: ExploreResult['end'];
-  /**
-   * For each checked safety property: 'holds', 'unjudged' if it failed without being guaranteed, or the parameters of
-   * its violation.
-   */
-  readonly laws: { readonly [property: string]: Plain };
   /** The number of interchangeable servers if there were too many for symmetry reduction, and otherwise 0. */
   readonly toldApart: number;
-  /** How many times each property had something to check. Those with 0 are also listed in `nothingToJudge`. */
+  /** How many times each property had something to check. */
   readonly cases: { readonly [property: string]: number };
-  readonly nothingToJudge: readonly string[];
   /** The safety properties that depend on time, which the model checker does not model. */
   readonly notTried: readonly string[];
   /** Whether each `sometimes` property was reached. */

@@ -25,9 +25,10 @@ test
   ])('%s prints its report, and then ends by the signal (skipped on Windows)', { timeout: 120_000 }, async (line) => {
   const child = spawn(process.execPath, ['--import', PRESS, ...LAB, ...line.split(' '), '--json']);
   const [out, [, signal]] = await Promise.all([text(child.stdout), once(child, 'exit')]);
-  const { outcome, properties, laws = {} } = JSON.parse(out);
+  const { outcome, properties, propertyDetails } = JSON.parse(out);
   expect([signal, outcome.state]).toEqual(['SIGINT', 'not-checked']);
-  expect([...Object.values(properties), ...Object.values(laws)]).not.toContain('holds');
+  expect(Object.values(properties)).not.toContain('holds');
+  expect(Object.keys(propertyDetails).toSorted()).toEqual(Object.keys(properties).toSorted());
 });
 
 /** Runs the line, and presses Ctrl-C when a run of this seed is checked. */

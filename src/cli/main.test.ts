@@ -58,7 +58,7 @@ test('run and replay report the same successful result for the README’s plan',
   expect(Object.values(document.nodes).map((node) => node['stateMachine'])).toEqual(
     Array.from({ length: 5 }, () => ({ x: '1' })),
   );
-  expect(new Set(Object.values(document.laws))).toEqual(new Set(['holds']));
+  expect(document.outcome.state).toBe('holds');
   const replayed = spawned('replay', document.link, '--json');
   expect([replayed.status, replayed.stderr, JSON.parse(replayed.stdout)]).toEqual([0, '', document]);
 });
@@ -69,11 +69,7 @@ test(
   () => {
     const violated = spawned(...'run raft --off vote-once --until 5s --loss 5% --clients 2 --json'.split(' '));
     expect(violated.status).toBe(1);
-    expect(
-      Object.values((JSON.parse(violated.stdout) as RunDocument).laws).filter((said) =>
-        /^event \d+, \d+ms: ./.test(said),
-      ),
-    ).not.toEqual([]);
+    expect((JSON.parse(violated.stdout) as RunDocument).properties['VoteOnce']).toBe('violated');
     const path = file('bad.txt', '1s heal\n2s crash n9\n');
     expect(spawned('run', 'raft', '--plan', path)).toEqual({
       status: 2,

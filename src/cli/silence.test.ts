@@ -22,7 +22,7 @@ const DEADLINE_MS = 8_200;
 test('a deadline expires once the run has passed it, and adds no event', () => {
   const [early, late] = [run({ until: DEADLINE_MS }), run({ until: DEADLINE_MS + 1 })];
   expect([early.ok, early.properties['AC5']]).toEqual([true, 'not-checked']);
-  expect([late.ok, late.properties['AC5'], late.laws['AC5']]).toEqual([false, 'violated', 'broken']);
+  expect([late.ok, late.properties['AC5']]).toEqual([false, 'violated']);
   expect(late.propertyDetails['AC5']!.failure).toMatch(/^Nothing else happens before the deadline passes at 8,201 ms/);
   expect(late.trace).toEqual(early.trace);
 });

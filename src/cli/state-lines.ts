@@ -25,13 +25,13 @@ export function unmetPremiseLines(states: PropertyStates): readonly string[] {
   return [...names].map(([reason, properties]) => `${properties.join(', ')}: ${reason}`);
 }
 
-/**
- * Counts the properties by state, for example `5 hold; 1 failed but not guaranteed; nothing to check: Lease`. `untried`
- * are those to which nothing in the run applied.
- */
-export function stateCounts(states: PropertyStates, untried: readonly string[] = []): string {
+/** Counts the properties by state, for example `5 hold; 1 failed but not guaranteed; nothing to check: Lease`. */
+export function stateCounts(states: PropertyStates): string {
   const unchecked = namesIn(states, 'not-checked');
-  const hadNoCase = (name: string): boolean => untried.includes(name) && states.propertyDetails[name]!.cause === null;
+  const hadNoCase = (name: string): boolean => {
+    const detail = states.propertyDetails[name]!;
+    return detail.unchecked === 'no-case' && detail.cause === null;
+  };
   return strings.stateCounts(
     namesIn(states, 'holds').length,
     namesIn(states, 'failed-not-guaranteed').length,

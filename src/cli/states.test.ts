@@ -50,10 +50,9 @@ test('run reports a command that a server cannot run in its role', async () => {
   expect(withoutEffect).toEqual([{ line: '1000ms request n1 promote', why: expect.stringContaining('is a primary') }]);
 });
 
-test('the laws field reports the property as unjudged, and ok stays true', async () => {
-  expect((await documentOf(`run ${FAILOVER}`)).laws.OneHolder).toBe('unjudged');
+test('the library reports the property too, and ok stays true', () => {
   const result = run('redis-lock', { scenario: 'failover-hole' });
-  expect(result).toMatchObject({ ...STATES, ok: true, reason: 'passed', laws: { OneHolder: 'unjudged' } });
+  expect(result).toMatchObject({ ...STATES, ok: true, reason: 'passed' });
 });
 
 test('fuzz counts such runs and names the assumption, also across shards', { tags: 'slow' }, async () => {
@@ -63,19 +62,18 @@ test('fuzz counts such runs and names the assumption, also across shards', { tag
   expect(out).toMatch(
     /in \d+ of 12 runs a property failed that was not guaranteed:\n {2}\w+ failed in \d+ runs?\. Redis does not guarantee .+ after /,
   );
-  const { notGuaranteed, properties } = await documentOf(FUZZ);
+  const { notGuaranteed, properties, propertyDetails } = await documentOf(FUZZ);
   expect(properties[notGuaranteed.failures[0].property]).toBe('failed-not-guaranteed');
   expect(await fuzz('redis-lock', { runs: 12 })).toMatchObject({ ok: true, notGuaranteed, properties });
   const [a, b] = [await call(`${FUZZ} --shard 1/2 --json`), await call(`${FUZZ} --shard 2/2 --json`)];
   const merged = await documentOf('fuzz --merge a.json b.json', { 'a.json': a.out, 'b.json': b.out });
-  expect(merged).toMatchObject({ notGuaranteed, properties });
+  expect(merged).toMatchObject({ notGuaranteed, properties, propertyDetails });
 });
 
 test('the model checker reports a failure that is not guaranteed, and continues', { tags: 'slow' }, async () => {
   const document = await documentOf('explore ring --set readQuorum=1 --set writeQuorum=1 --states 5000');
   expect(document).toMatchObject({
     violation: null,
-    laws: { Fresh: 'unjudged' },
     properties: { Fresh: 'failed-not-guaranteed', Resurrection: 'not-applicable', HintsHome: 'not-checked' },
     propertyDetails: { Fresh: { cause: { kind: 'small-quorums' } } },
   });

@@ -13,8 +13,8 @@ import { DEFAULT_VARIANT, startingBounds, type Bounds, type Setup } from '#model
 import { inProductUnits } from '#model/typed-settings.ts';
 import { BadInput } from './bad-input.ts';
 import { throwFirstLoadError, knownRules, LANGUAGE, readText, strings } from './input.ts';
-import { propertiesOf, stepsOf, violationOf, withFormat } from './result.ts';
-import { statesOf, withUnjudged } from './states.ts';
+import { stepsOf, violationOf, withFormat } from './result.ts';
+import { statesOf, withDetail } from './states.ts';
 import type { ExploreOptions, PropertyStates, Result } from './types.ts';
 
 const STATES = 300_000;
@@ -57,17 +57,20 @@ export function exploredStates(plugin: ProtocolPlugin, { scenario }: Setup, foun
     wasTried: (property) => found.cases[property] !== undefined,
     scenario,
   });
-  return statesOf(plugin, results);
+  let states = statesOf(plugin, results);
+  for (const { property, proof } of found.violations) {
+    if (proof === null) continue;
+    const { trace, verdict } = proof as unknown as Proof;
+    const [, at = 0] = trace.script.findLast(([seq]) => seq < verdict.seq) ?? [];
+    states = withDetail(states, property, { event: verdict.seq, at });
+  }
+  return states;
 }
 
 function resultOf(plugin: ProtocolPlugin, setup: Setup, found: ExploreResult): Result {
-  const { violations, distinct, complete, cases } = found;
-  const states = exploredStates(plugin, setup, found);
+  const { violations, distinct, complete } = found;
   const [first] = violations;
   const proof = (first?.proof ?? null) as unknown as Proof | null;
-  const timed = plugin.properties
-    .filter((property) => property.timed === true)
-    .map(({ name }) => [name, 'unjudged'] as const);
   return {
     ok: first === undefined,
     reason: first !== undefined ? 'violation' : complete ? 'passed' : 'limit',
@@ -76,18 +79,7 @@ function resultOf(plugin: ProtocolPlugin, setup: Setup, found: ExploreResult): R
     trace: proof && withFormat(proof.trace),
     examined: distinct,
     complete,
-    ...states,
-    laws: withUnjudged(
-      propertiesOf(
-        plugin,
-        violations.map(({ property }) => property),
-        Object.fromEntries(timed),
-      ),
-      states,
-    ),
-    nothingToJudge: plugin.properties
-      .filter(({ name, kind, timed: isTimed }) => kind === 'always' && isTimed !== true && cases[name] === undefined)
-      .map(({ name }) => name),
+    ...exploredStates(plugin, setup, found),
   };
 }
 

@@ -18,9 +18,8 @@ import { traceUntil, type Trace } from '#model/trace.ts';
 import { asFinding } from '#app/share/shared.ts';
 import { BadInput } from './bad-input.ts';
 import { throwFirstLoadError, knownRules, LANGUAGE, strings } from './input.ts';
-import { propertiesOf } from './result.ts';
 import { replayRun } from './run.ts';
-import { statesOf, withSearchError, withUnjudged } from './states.ts';
+import { statesOf, withSearchError } from './states.ts';
 import type { FuzzOptions, FuzzResult, PropertyStates } from './types.ts';
 
 const RUNS = 200;
@@ -40,7 +39,7 @@ export async function fuzzProtocol(
   const seeds = { protocol: plugin.protocol.name, off, from, last: from + runs - 1 };
   const params = shape === null ? seeds : { ...seeds, shape };
   const progress = await runFuzzer(params, 1, Infinity, spawn);
-  const { found, error, tally, fired } = progress;
+  const { found, error, tally } = progress;
   const counts = { notGuaranteed: notGuaranteedOf(plugin, tally), audit: tally.audit };
   if (error !== null) throw new Error(error);
   const examined = tally.runs;
@@ -50,11 +49,10 @@ export async function fuzzProtocol(
       { plugin, shared: asFinding(plugin, { trace, position: trace.length, checksum: null }) },
       found.verdict.property,
     );
-    const { ok, reason, violation, steps, laws, nothingToJudge, properties, propertyDetails, outcome } = small;
-    const states = { laws, properties, propertyDetails, outcome, nothingToJudge };
+    const { ok, reason, violation, steps, properties, propertyDetails, outcome } = small;
+    const states = { properties, propertyDetails, outcome };
     return { ok, reason, violation, steps, trace: small.trace, examined, complete: false, ...states, ...counts };
   }
-  const states = fuzzedStates(plugin, progress);
   return {
     ok: true,
     reason: 'passed',
@@ -63,12 +61,8 @@ export async function fuzzProtocol(
     trace: null,
     examined,
     complete: true,
-    ...states,
+    ...fuzzedStates(plugin, progress),
     ...counts,
-    laws: withUnjudged(propertiesOf(plugin, []), states),
-    nothingToJudge: plugin.properties
-      .filter(({ kind, name }) => kind === 'always' && !fired.has(name) && states.properties[name] === 'not-checked')
-      .map(({ name }) => name),
   };
 }
 

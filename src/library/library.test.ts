@@ -23,7 +23,7 @@ test('run returns the cluster’s results and final states', () => {
   const result = run('raft', { servers: 3, until: 3_000, plan: '1s request c1 put x 1\n1500ms crash leader' });
   expect(result).toMatchObject({ ok: true, reason: 'passed', violation: null, steps: [], complete: true });
   expect(result.committed).toContain('put x 1');
-  expect(result.laws).toMatchObject({ VoteOnce: 'holds', linearizability: 'holds' });
+  expect(result.properties).toMatchObject({ VoteOnce: 'holds', linearizability: 'holds' });
   expect(Object.keys(result.servers)).toEqual(['n1', 'n2', 'n3']);
   expect(result.now).toBeLessThanOrEqual(3_000);
   expect(run('raft', { events: 40 }).examined).toBe(40);
@@ -37,14 +37,14 @@ test('run applies options to a built-in scenario', () => {
 
 test('run checks the client history against the guaranteed model and for linearizability', { tags: 'slow' }, () => {
   const repeated = run('raft', { scenario: 'duplicate-request-broken' });
-  expect([repeated.ok, repeated.linearizable, repeated.laws['linearizable']]).toEqual([false, false, undefined]);
-  expect(repeated.laws).toMatchObject({ ExactlyOnce: 'broken', linearizability: 'broken' });
+  expect([repeated.ok, repeated.linearizable, repeated.properties['linearizable']]).toEqual([false, false, undefined]);
+  expect(repeated.properties).toMatchObject({ ExactlyOnce: 'violated', linearizability: 'violated' });
   const stale = run('zab', { scenario: 'stale-read' });
   expect([stale.ok, stale.linearizable]).toEqual([true, false]);
-  expect(stale.laws['sequential-consistency']).toBe('holds');
+  expect(stale.properties['sequential-consistency']).toBe('holds');
   const skewed = run('ring', { scenario: 'clock-skew' });
   expect(skewed).toMatchObject({ ok: true, linearizable: false, lostWrites: ['c2.2'] });
-  expect(skewed.laws).toMatchObject({ TreesEqual: 'holds' });
+  expect(skewed.properties).toMatchObject({ TreesEqual: 'holds' });
   expect(run('raft', { scenario: 'figure-7' })).toMatchObject({ linearizable: 'unknown', undecided: 'starting-disks' });
 });
 
@@ -53,7 +53,7 @@ test('run reaches a verdict despite many operations with an unknown outcome', { 
   const settings = { giveUpAfter: 200 };
   const result = run('raft', { servers: 3, clients: 5, network: { loss: '20%' }, settings, plan: load, until: 8_000 });
   expect(result.operations.filter(({ outcome }) => outcome === 'unknown').length).toBeGreaterThan(20);
-  expect(result).toMatchObject({ linearizable: true, undecided: null, laws: { linearizability: 'holds' } });
+  expect(result).toMatchObject({ linearizable: true, undecided: null, properties: { linearizability: 'holds' } });
 });
 
 test(
@@ -82,7 +82,7 @@ test('sweep and checklist reject bad options before they measure', () => {
 
 test('shrink, link and replay reproduce the violation with a smaller run', { tags: 'slow' }, async () => {
   const long = broken();
-  expect(long).toMatchObject({ ok: false, reason: 'violation', laws: { VoteOnce: 'broken' } });
+  expect(long).toMatchObject({ ok: false, reason: 'violation', properties: { VoteOnce: 'violated' } });
   const short = await shrink(long.trace, { law: 'VoteOnce' });
   expect(short.examined).toBeLessThan(long.examined);
   expect(short.violation).toMatch(/^VoteOnce: /);
@@ -94,14 +94,19 @@ test('shrink, link and replay reproduce the violation with a smaller run', { tag
 
 test('explore searches everything within its bounds, or finds the shortest violation', { tags: 'slow' }, async () => {
   const found = await explore('raft', { off: ['vote-once'] });
-  expect(found).toMatchObject({ ok: false, reason: 'violation', complete: false, laws: { VoteOnce: 'broken' } });
+  expect(found).toMatchObject({
+    ok: false,
+    reason: 'violation',
+    complete: false,
+    properties: { VoteOnce: 'violated' },
+  });
   expect(found.steps).toHaveLength(3);
   expect((await replay(found.trace!)).violation).toBe(found.violation);
   const all = await explore('two-phase', { crashes: 0, timeouts: 0 });
   expect(all).toMatchObject({ ok: true, reason: 'passed', complete: true, trace: null });
   const some = await explore('two-phase', { states: 50 });
   expect(some).toMatchObject({ ok: true, reason: 'limit', complete: false });
-  expect(Object.values(some.laws)).toContain('unjudged');
+  expect(Object.values(some.propertyDetails).map(({ unchecked }) => unchecked)).toContain('timed');
 });
 
 test('fuzz makes the requested number of runs, or returns a shrunk violation', { tags: 'slow' }, async () => {

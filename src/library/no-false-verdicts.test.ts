@@ -90,16 +90,15 @@ describe.each(all.filter(([, { scenarios }]) => scenarios.length > 0))('%s', (su
 
     const record = new RunRecord(plugin, branch.scenario);
     for (const moment of branch.moments) record.add(moment);
-    const { states, laws, nothingToJudge } = record.verdicts();
+    const { states, violated } = record.verdicts();
     const page = outcomeAt(branch, branch.moments.length - 1, 'en');
     const failed = page.results.filter(({ state }) => FAILED.includes(state));
     expect(states.properties).toMatchObject(Object.fromEntries(failed.map(({ name, state }) => [name, state])));
-    for (const name of nothingToJudge) expect(states.properties[name]).not.toBe('holds');
-    for (const [name, law] of Object.entries(laws)) {
-      const state = states.properties[name];
-      expect(law === 'broken', name).toBe(state === 'violated');
-      if (state === 'failed-not-guaranteed') expect(law, name).toBe('unjudged');
-    }
+    for (const [name, state] of Object.entries(states.properties))
+      expect(
+        violated.some(({ property }) => property === name),
+        name,
+      ).toBe(state === 'violated');
     expect(JSON.stringify([states.outcome, states.propertyDetails])).not.toMatch(/undefined|NaN|\[object/);
   });
 });

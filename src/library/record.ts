@@ -32,11 +32,10 @@ import type { Scenario } from '#model/trace.ts';
 import { explainRefusal } from '#model/strings/strings.ts';
 import type { Moment, World } from '#model/world.ts';
 import { LANGUAGE, strings } from './input.ts';
-import { propertiesOf } from './result.ts';
-import { statesOf, withUnjudged } from './states.ts';
+import { statesOf } from './states.ts';
 import type { Operation, PropertyStates, RunReport, RunResult } from './types.ts';
 
-interface Verdicts extends Pick<RunResult, 'laws' | 'nothingToJudge' | 'linearizable' | 'undecided' | 'lostWrites'> {
+interface Verdicts extends Pick<RunResult, 'linearizable' | 'undecided' | 'lostWrites'> {
   /** The first violation of each property, including the guaranteed consistency model. */
   readonly violated: readonly Verdict[];
   readonly results: readonly PropertyResult[];
@@ -190,7 +189,7 @@ export class RunRecord {
     const anomalies = isolation?.violated == null ? [] : [isolation.violated];
     const late = kept === null || kept === 'unknown' ? anomalies : [kept, ...anomalies];
     const checkState = checkSilence(this.plugin, this.scenario, this.checkState, this.world, this.until);
-    const untried = this.nothingToJudge(checkState);
+    const untried = this.untriedProperties(checkState);
     const violated = [...checkState.violated, ...late.filter((verdict) => this.isGuaranteed(verdict))];
     const undecided = isolation?.unknown == null ? [] : [isolation.property];
     const unseen = lostWrites(this.writes, this.scenario.servers, this.world);
@@ -208,29 +207,18 @@ export class RunRecord {
       lostWrites: lost,
       lostValue: lostValue(this.writes, lost[0]),
     });
-    const states = statesOf(this.plugin, results, (event) => this.timeOf(event));
-    const laws = propertiesOf(
-      this.plugin,
-      violated.map(({ property }) => property),
-      {
-        ...(promise === null ? {} : { [PROMISES[promise]]: kept === 'unknown' ? 'unjudged' : 'holds' }),
-        ...Object.fromEntries(undecided.map((property) => [property, 'unjudged'] as const)),
-      },
-    );
     return {
       violated,
       results,
-      states,
-      laws: withUnjudged(laws, states),
-      nothingToJudge: untried,
+      states: statesOf(this.plugin, results, (event) => this.timeOf(event)),
       linearizable: order === 'unknown' ? order : order === null,
       undecided: order === 'unknown' ? this.whyUndecided() : null,
       lostWrites: lost,
     };
   }
 
-  /** The properties, including the consistency model, that hold only because nothing happened that they could check. */
-  private nothingToJudge({ violated, excused }: CheckState): readonly string[] {
+  /** The properties, including the consistency model, that have had nothing to check. */
+  private untriedProperties({ violated, excused }: CheckState): readonly string[] {
     const promise = this.plugin.guarantee(this.scenario);
     const isAsked = promise === null || promise === 'convergent' || this.history.operations.length > 0;
     const failed = [...violated, ...excused];

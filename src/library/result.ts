@@ -13,7 +13,6 @@ import type { Planned, Trace } from '#model/trace.ts';
 import { wasPlanned, type World } from '#model/world.ts';
 import { NEWEST_FORMAT } from '#app/share/format.ts';
 import { LANGUAGE } from './input.ts';
-import type { Result } from './types.ts';
 
 /** Describes a violation as the name of the property followed by a sentence. */
 export function violationOf(
@@ -61,20 +60,6 @@ export function stepsOf(protocol: Protocol, trace: Trace, event: number, now: nu
     ...manual.filter((line) => !cancellations.includes(line)),
   ];
   return lines.sort(([a], [b]) => a - b).map(([at, choice]) => `${at}ms ${print(choice)}`);
-}
-
-/**
- * Builds the `laws` field from the safety properties. `more` adds entries that the plugin does not define, such as the
- * consistency model.
- */
-export function propertiesOf(
-  plugin: ProtocolPlugin,
-  violated: readonly string[],
-  more: Result['laws'] = {},
-): Result['laws'] {
-  const properties = plugin.properties.filter(({ kind }) => kind === 'always').map(({ name }) => name);
-  const known = Object.fromEntries(properties.map((name) => [name, 'holds'] as const));
-  return { ...known, ...more, ...Object.fromEntries(violated.map((name) => [name, 'broken'] as const)) };
 }
 
 /** Users may store a result's trace, so it says which corrections existed when it was made. */

@@ -6,6 +6,16 @@ import type { Millis } from '#model/protocol.ts';
 import { LANGUAGE, strings } from './input.ts';
 import type { PropertyDetail, PropertyStates } from './types.ts';
 
+export const EMPTY_DETAIL: PropertyDetail = {
+  event: null,
+  at: null,
+  failure: null,
+  params: null,
+  reason: null,
+  cause: null,
+  unchecked: null,
+};
+
 /** `timeOf` returns the virtual time of an event. It is given only if the results come from a single run. */
 export function statesOf(
   plugin: ProtocolPlugin,
@@ -19,8 +29,10 @@ export function statesOf(
       event,
       at: event === null ? null : timeOf!(event),
       failure: failureText(plugin, LANGUAGE, result),
+      params: result.failure?.params ?? null,
       reason: reasonText(plugin, LANGUAGE, result),
       cause: result.exemption,
+      unchecked: result.unchecked,
     };
   };
   return {
@@ -32,39 +44,33 @@ export function statesOf(
   };
 }
 
-/** The `laws` field has no value for a property that failed without being guaranteed, so it reports `unjudged`. */
-export function withUnjudged<T>(
-  laws: { readonly [property: string]: T },
-  { properties }: Pick<PropertyStates, 'properties'>,
-): { readonly [property: string]: T | 'unjudged' } {
-  return Object.fromEntries(
-    Object.entries(laws).map(([name, value]) => [
-      name,
-      properties[name] === 'failed-not-guaranteed' ? 'unjudged' : value,
-    ]),
-  );
+/** Adds what the run that a search has found shows about its violation of `property`. */
+export function withDetail(states: PropertyStates, property: string, detail: Partial<PropertyDetail>): PropertyStates {
+  const { propertyDetails } = states;
+  return {
+    ...states,
+    propertyDetails: { ...propertyDetails, [property]: { ...propertyDetails[property]!, ...detail } },
+  };
 }
 
 /** After a search has failed with this error, no property is known to hold. The failures that it found still count. */
-export function withSearchError<T extends SearchStates>(states: T, error: string | null): T {
+export function withSearchError<T extends PropertyStates>(states: T, error: string | null): T {
   return error === null ? states : withoutVerdict(states, strings.searchFailed(error));
 }
 
 /** Nor does a search that was interrupted show that any property holds. */
-export function withInterruption<T extends SearchStates>(states: T, isInterrupted: boolean): T {
+export function withInterruption<T extends PropertyStates>(states: T, isInterrupted: boolean): T {
   return isInterrupted ? withoutVerdict(states, strings.searchInterrupted) : states;
 }
 
-type SearchStates = Pick<PropertyStates, 'properties'> & { readonly outcome?: PropertyStates['outcome'] | undefined };
-
-function withoutVerdict<T extends SearchStates>(states: T, text: string): T {
-  const properties = Object.fromEntries(
-    Object.entries(states.properties).map(([name, state]) => [name, state === 'holds' ? 'not-checked' : state]),
-  );
-  if (states.outcome?.state === 'violated') return { ...states, properties };
-  return {
-    ...states,
-    properties,
-    outcome: { state: 'not-checked', property: null, text },
-  };
+function withoutVerdict<T extends PropertyStates>(states: T, text: string): T {
+  const properties = { ...states.properties };
+  const propertyDetails = { ...states.propertyDetails };
+  for (const name of Object.keys(properties)) {
+    if (properties[name] !== 'holds') continue;
+    properties[name] = 'not-checked';
+    propertyDetails[name] = { ...EMPTY_DETAIL, reason: text, unchecked: 'undecided' };
+  }
+  const outcome = states.outcome.state === 'violated' ? states.outcome : { state: 'not-checked', property: null, text };
+  return { ...states, properties, propertyDetails, outcome };
 }

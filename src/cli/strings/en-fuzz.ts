@@ -54,7 +54,7 @@ export const fuzzEnglish = {
     withViolation: (why: string, property: string, seed: number) =>
       `${why} (it reports a violation of ${property} with seed ${seed})`,
     empty: 'this file is empty; its job may have failed, or may still be running',
-    noDocument: 'this is not a JSON report from consensus-lab fuzz',
+    noDocument: 'this is not a JSON report from this release of consensus-lab fuzz',
     whole: 'this is not a shard report; run consensus-lab fuzz with --shard to create one',
     otherProtocol: (its: string, wanted: string) => `this report is for ${its}, but the others are for ${wanted}`,
     otherRules: (its: readonly string[], wanted: readonly string[]) =>

@@ -37,7 +37,7 @@ test('a saved run replays without the programs in the command line and the libra
     code: 1,
     text: expect.stringContaining('The final read of n2 (c3.1) is missing 1'),
   });
-  expect((await replay(file)).laws).toMatchObject({ NothingLost: 'broken' });
+  expect((await replay(file)).properties).toMatchObject({ NothingLost: 'violated' });
   for (const format of [...Object.keys(formats), 'svg'])
     expect(await run('trace', 'run.lab.json', '--format', format), format).toEqual({
       code: 1,

@@ -20,14 +20,10 @@ const documentOf = async (line: string): Promise<CompareDocument> =>
 test('each protocol runs as it does alone, and the link reproduces the comparison', { tags: 'slow' }, async () => {
   const document = await documentOf('raft multi-paxos --plan faults.txt --until 1500ms');
   for (const run of document.runs) {
-    const {
-      events,
-      laws: properties,
-      messages,
-      forcedWrites,
-      operations,
-    } = JSON.parse((await call(`run ${run.protocol} --plan faults.txt --until 1500ms --json`)).out);
-    expect(run).toMatchObject({ events, laws: properties, messages, forcedWrites, operations });
+    const { events, properties, messages, forcedWrites, operations } = JSON.parse(
+      (await call(`run ${run.protocol} --plan faults.txt --until 1500ms --json`)).out,
+    );
+    expect(run).toMatchObject({ events, properties, messages, forcedWrites, operations });
     expect(run.withoutService).toBe(operations[1].returned - operations[1].invoked);
   }
   expect(document.link).toMatch(/&open=none$/);

@@ -25,7 +25,7 @@ interface ComparedRun
   extends
     RunReport,
     PropertyStates,
-    Pick<RunResult, 'laws' | 'linearizable' | 'lostWrites' | 'withoutEffect'>,
+    Pick<RunResult, 'linearizable' | 'lostWrites' | 'withoutEffect'>,
     Pick<Summary, 'roundTrips' | 'responseTime' | 'withoutService'> {
   readonly title: string;
   readonly protocol: string;
@@ -93,7 +93,7 @@ function check(position: Position, until: Millis, title: string): { run: Compare
   const { plugin, scenario, moments } = position.branch;
   const record = new RunRecord(plugin, scenario, until);
   for (const moment of moments.slice(0, position.cursor + 1)) record.add(moment);
-  const { violated, laws: properties, linearizable, lostWrites, results, states } = record.verdicts();
+  const { violated, linearizable, lostWrites, results, states } = record.verdicts();
   const summary = {
     ...summaryAt(position, until),
     violated: violated.map(({ property }) => property),
@@ -105,7 +105,6 @@ function check(position: Position, until: Millis, title: string): { run: Compare
     title,
     protocol: shortName(scenario.protocol),
     events: position.cursor,
-    laws: properties,
     ...states,
     linearizable,
     lostWrites,

@@ -12,7 +12,7 @@ import type { ExploreDocument } from '#cli/documents.ts';
 import { namesIn } from '#cli/state-lines.ts';
 import { exploredStates, variantNames } from '#library/explore.ts';
 import { linkOfFinding } from '#library/run.ts';
-import { withInterruption, withSearchError, withUnjudged } from '#library/states.ts';
+import { EMPTY_DETAIL, withInterruption, withSearchError } from '#library/states.ts';
 import type { PropertyStates } from '#library/types.ts';
 import { cli, LANGUAGE } from '#cli/strings/strings.ts';
 
@@ -31,16 +31,13 @@ export async function exploreDocument(
   const proof = (first?.proof ?? null) as unknown as Proof | null;
   const setup = subject.type === 'plugin' ? subject.setup : null;
   const within = setup === null ? null : withinOf(setup);
-  const violated = new Map(violations.map(({ property, params }) => [property, params]));
   const named = (isWanted: (property: Property) => boolean) =>
     plugin?.properties.filter(isWanted).map((property) => property.name);
-  const always = named(({ kind, timed }) => kind === 'always' && timed !== true) ?? [...violated.keys()];
+  const always = named(({ kind, timed }) => kind === 'always' && timed !== true) ?? [];
   const sometimes = named(({ kind }) => kind === 'sometimes') ?? Object.keys(sightings);
-  const nothing =
-    plugin === null ? [] : always.filter((property) => cases[property] === undefined && !violated.has(property));
+  const untried = always.filter((name) => !violations.some(({ property }) => property === name));
   const found = plugin === null || setup === null ? modelStates(result) : exploredStates(plugin, setup, result);
   const states = withInterruption(withSearchError(found, result.error), end === 'stopped');
-  const hasVerdict = end !== 'failed' && end !== 'stopped';
   const isSymmetric = subject.type === 'plugin' && subject.symmetric;
   return {
     subject: name,
@@ -52,15 +49,8 @@ export async function exploreDocument(
     depth,
     complete,
     end,
-    laws: withUnjudged(
-      Object.fromEntries(
-        always.map((property) => [property, violated.get(property) ?? (hasVerdict ? 'holds' : 'unjudged')]),
-      ),
-      states,
-    ),
     ...states,
-    cases: { ...Object.fromEntries(nothing.map((property) => [property, 0])), ...cases },
-    nothingToJudge: nothing,
+    cases: { ...Object.fromEntries(untried.map((property) => [property, 0])), ...cases },
     toldApart: plugin !== null && isSymmetric ? symmetricNodes(plugin, subject.setup).tooMany : 0,
     notTried: named(({ timed }) => timed === true) ?? [],
     sometimes: Object.fromEntries(sometimes.map((property) => [property, sightings[property] !== undefined])),
@@ -85,7 +75,12 @@ function modelStates({ violations }: ExploreResult): PropertyStates {
   const property = violations[0]?.property ?? null;
   return {
     properties: Object.fromEntries(violations.map((one) => [one.property, 'violated'] as const)),
-    propertyDetails: {},
+    propertyDetails: Object.fromEntries(
+      violations.map((one) => [
+        one.property,
+        { ...EMPTY_DETAIL, failure: strings.modelOutcome(one.property), params: one.params },
+      ]),
+    ),
     outcome: { state: property === null ? 'holds' : 'violated', property, text: strings.modelOutcome(property) },
   };
 }
@@ -160,13 +155,13 @@ function stateLines(
 
 /** Describes what the search did not reach or could not check. */
 function coverageLines(document: ExploreDocument, plugin: ProtocolPlugin | null): readonly string[] {
-  const { sometimes, toldApart, nothingToJudge, notTried, coverage, otherVariants } = document;
+  const { sometimes, toldApart, notTried, coverage, otherVariants } = document;
   const lines = [...stateLines(document, 'not-applicable')];
   const unseen = Object.keys(sometimes).filter((property) => sometimes[property] !== true);
   if (unseen.length > 0) lines.push(strings.unseen(unseen));
   if (toldApart > 0) lines.push(strings.toldApart(toldApart));
-  const untried = nothingToJudge.filter((name) => document.properties[name] !== 'not-applicable');
-  if (untried.length > 0) lines.push(strings.nothingToJudge(untried));
+  const untried = withoutCases(document).filter((name) => document.properties[name] !== 'not-applicable');
+  if (untried.length > 0) lines.push(strings.nothingToCheck(untried));
   if (notTried.length > 0) lines.push(strings.notTried(notTried));
   const histories = Object.values(PROMISES).filter((name) => document.properties[name] === 'not-checked');
   if (histories.length > 0) lines.push(strings.noHistory(histories));
@@ -176,15 +171,18 @@ function coverageLines(document: ExploreDocument, plugin: ProtocolPlugin | null)
   return [...lines, ...otherVariants.map((other) => strings.otherVariant(other, searchEpoch))];
 }
 
-function ownCoverageLines(
-  { nothingToJudge, notTried, coverage }: ExploreDocument,
-  plugin: OwnPlugin,
-): readonly string[] {
-  const atRest = plugin.properties.flatMap((one) => (one.atRest && !nothingToJudge.includes(one.name) ? one.name : []));
+function withoutCases({ cases }: ExploreDocument): readonly string[] {
+  return Object.keys(cases).filter((name) => cases[name] === 0);
+}
+
+function ownCoverageLines(document: ExploreDocument, plugin: OwnPlugin): readonly string[] {
+  const { notTried, coverage } = document;
+  const untried = withoutCases(document);
+  const atRest = plugin.properties.flatMap((one) => (one.atRest && !untried.includes(one.name) ? one.name : []));
   const handlers = countedNotes(plugin).filter((note) => coverage.never.includes(note));
   return [
     atRest.length > 0 && strings.onlyAtRest(atRest),
-    nothingToJudge.length > 0 && strings.notExercised(nothingToJudge),
+    untried.length > 0 && strings.notExercised(untried),
     notTried.length > 0 && strings.notTried(notTried),
     'request' in plugin.notes && plugin.description.recoversWithin === undefined && strings.noDeadlocks,
     handlers.length > 0 && strings.handlersNotRun(handlers),

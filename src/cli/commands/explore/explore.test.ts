@@ -31,13 +31,13 @@ test('explore searches all schedules of a small cluster and states its bounds', 
     within: { servers: 3, epochs: 1, timeouts: 1, requests: 1 },
     sometimes: { Elected: true, Committed: true },
   });
-  expect(new Set(Object.values(document.laws))).toEqual(new Set(['holds']));
+  expect(document.outcome.state).toBe('holds');
   expect([
-    Object.keys(document.laws).filter((property) => document.notTried.includes(property)),
+    document.notTried.filter((property) => document.properties[property] === 'holds'),
     document.notTried.length,
     document.toldApart,
   ]).toEqual([[], 6, 0]);
-  expect(document.nothingToJudge).toEqual([
+  expect(Object.keys(document.cases).filter((property) => document.cases[property] === 0)).toEqual([
     'LeaderCompleteness',
     'ExactlyOnce',
     'ReadSafety',
@@ -72,7 +72,12 @@ test('--no-symmetry turns off symmetry reduction without changing the verdicts',
   const small = 'raft --terms 1 --timeouts 1 --requests "put x 1" --depth 9';
   const [one, all] = [documentOf(small), documentOf(`${small} --no-symmetry`)];
   expect(all.distinct).toBeGreaterThan(one.distinct * 2);
-  expect([all.end, all.laws, all.sometimes, all.depth]).toEqual([one.end, one.laws, one.sometimes, one.depth]);
+  expect([all.end, all.properties, all.sometimes, all.depth]).toEqual([
+    one.end,
+    one.properties,
+    one.sometimes,
+    one.depth,
+  ]);
 });
 
 test(
@@ -90,7 +95,7 @@ test(
         expect.stringMatching(/^deliver n\d>n\d#1 \{"type":"RequestVote"/),
       ],
     });
-    expect(document.laws['VoteOnce']).toMatchObject({ term: 1 });
+    expect(document.propertyDetails['VoteOnce']!.params).toMatchObject({ term: 1 });
     const opened = await decodeLink(plugins, document.violation!);
     expect(opened.loadError).toBe(null);
     expect(propertiesViolatedBy(opened.plugin!, opened.shared!.trace).map(({ property }) => property)).toContain(

@@ -1,9 +1,6 @@
-/**
- * The document that `fuzz --json` prints and `fuzz --merge` reads. Scripts read it too, so fields must never be
- * renamed.
- */
+/** The document that `fuzz --json` prints and `fuzz --merge` reads. */
 import * as v from 'valibot';
-import { NO_AUDITS } from '#checks/fuzz/tally.ts';
+import type { PropertyDetail } from '#library/types.ts';
 import { AUDIT_OBSTACLES } from '#model/audit.ts';
 
 const texts = v.pipe(v.array(v.string()), v.readonly());
@@ -12,14 +9,16 @@ const choices = v.object({ events: v.number(), choices: v.number() });
 /** Property states from worst to best. When shards are merged, the worst state wins. */
 export const STATES = ['violated', 'failed-not-guaranteed', 'holds', 'not-checked', 'not-applicable'] as const;
 const state = v.picklist(STATES);
+/** A merge copies the details without reading them. */
+const detail = v.custom<PropertyDetail>((value) => typeof value === 'object' && value !== null);
 
 export const FuzzForm = v.object({
   protocol: v.string(),
   off: texts,
   /** The flags that customised the random tests, or null if there were none. */
-  shape: v.optional(v.nullable(v.string()), null),
+  shape: v.nullable(v.string()),
   /** Whether --deep was given. A seed then has many runs, and `audit` counts only a sample of them. */
-  deep: v.optional(v.boolean(), false),
+  deep: v.boolean(),
   /** A hash that changes when the same seeds produce different runs, or when the properties change. */
   version: v.string(),
   /** The requested seeds. `last` is null if the only limit was time. */
@@ -45,7 +44,7 @@ export const FuzzForm = v.object({
       law: v.string(),
       /** The node and its exception if `law` is `no-error`, or what the client saw if it is `audit`. */
       error: v.optional(v.string()),
-      /** What went wrong in the linked run. Documents of older releases lack it. */
+      /** What went wrong in the linked run. */
       text: v.optional(v.string()),
       seed: v.number(),
       ...choices.entries,
@@ -53,33 +52,28 @@ export const FuzzForm = v.object({
       found: choices,
     }),
   ),
-  /** The state of each property over all runs, and the worst one. Documents of older releases lack these three fields. */
-  properties: v.optional(v.record(v.string(), state), {}),
-  outcome: v.optional(v.object({ state, property: v.nullable(v.string()), text: v.string() })),
+  /** The state of each property over all runs, and the worst one. */
+  properties: v.record(v.string(), state),
+  propertyDetails: v.record(v.string(), detail),
+  outcome: v.object({ state, property: v.nullable(v.string()), text: v.string() }),
   /** The runs in which a property failed without being guaranteed: in total, and by property and cause. */
-  notGuaranteed: v.optional(
-    v.object({
-      runs: v.number(),
-      failures: v.pipe(
-        v.array(v.object({ property: v.string(), cause: v.string(), runs: v.number(), reason: v.string() })),
-        v.readonly(),
-      ),
-    }),
-    { runs: 0, failures: [] },
-  ),
-  /** The runs that ended with a client's audit, and the others by the reason. Documents of older releases lack it. */
-  audit: v.optional(
-    v.object({ audited: v.number(), notAudited: v.record(v.picklist(AUDIT_OBSTACLES), v.number()) }),
-    NO_AUDITS,
-  ),
+  notGuaranteed: v.object({
+    runs: v.number(),
+    failures: v.pipe(
+      v.array(v.object({ property: v.string(), cause: v.string(), runs: v.number(), reason: v.string() })),
+      v.readonly(),
+    ),
+  }),
+  /** The runs that ended with a client's audit, and the others by the reason. */
+  audit: v.object({ audited: v.number(), notAudited: v.record(v.picklist(AUDIT_OBSTACLES), v.number()) }),
   /** The notes that occurred in some run, and those that never did. */
   coverage: v.object({ fired: texts, never: texts }),
   /** The error messages of threads that failed. */
   failures: texts,
-  /** Which seed could not be tested and why, or null. Documents of older releases lack it. */
-  error: v.optional(v.nullable(v.string())),
+  /** Which seed could not be tested and why, or null. */
+  error: v.nullable(v.string()),
   /** Whether Ctrl-C ended the tests. */
-  interrupted: v.optional(v.boolean(), false),
+  interrupted: v.boolean(),
 });
 
 export type FuzzDocument = Readonly<v.InferOutput<typeof FuzzForm>>;

@@ -25,13 +25,10 @@ test(
     expect(violation!.events).toBeLessThanOrEqual(violation!.found.events);
     expect([runs > 0, events > 0, rest.virtualHours > 0, coverage.fired.length > 0]).toEqual([true, true, true, true]);
     const replayed = JSON.parse((await call(`replay ${violation!.link} --json`)).out) as {
-      readonly laws: { readonly [property: string]: unknown };
+      readonly properties: { readonly [property: string]: unknown };
       readonly events: number;
     };
-    expect([replayed.events, replayed.laws['MsgInv']]).toEqual([
-      violation!.events,
-      expect.not.stringMatching(/^holds$/),
-    ]);
+    expect([replayed.events, replayed.properties['MsgInv']]).toEqual([violation!.events, 'violated']);
   },
 );
 
@@ -150,7 +147,7 @@ test('a merge fails and names missing shards, duplicate shards and unrelated fil
   expect(document.shards).toMatchObject({ count: 4, missing: [3, 4], doubled: [2] });
   expect(err.split('\n').toSorted()).toEqual([
     'consensus-lab fuzz: 2 of 4 shards are missing: 3, 4',
-    'consensus-lab fuzz: cut.json: this is not a JSON report from consensus-lab fuzz',
+    'consensus-lab fuzz: cut.json: this is not a JSON report from this release of consensus-lab fuzz',
     'consensus-lab fuzz: duplicate shards, each counted once: 2',
     'consensus-lab fuzz: empty.json: this file is empty; its job may have failed, or may still be running',
     'consensus-lab fuzz: raft.json: this report is for raft, but the others are for paxos',
@@ -246,10 +243,10 @@ test('fuzz --deep shrinks its find, and the link replays to the violation', { ta
 test('deep shards merge with each other, but not with ordinary ones', { tags: 'slow' }, async () => {
   const whole = JSON.parse((await call(`${DEEP} --workers 1 --no-shrink --json`)).out) as FuzzDocument;
   const files = await shardsOf(DEEP, 2);
-  const { deep: _, ...older } = JSON.parse(files['1.json']!) as FuzzDocument;
-  const { err, document } = await merge({ ...files, 'older.json': JSON.stringify(older) });
+  const ordinary = { ...(JSON.parse(files['1.json']!) as FuzzDocument), deep: false };
+  const { err, document } = await merge({ ...files, 'ordinary.json': JSON.stringify(ordinary) });
   expect(document).toMatchObject({ deep: true, violation: whole.violation, shards: { missing: [], doubled: [] } });
-  expect(err).toContain('older.json: this report was made without --deep, but the others with it');
+  expect(err).toContain('ordinary.json: this report was made without --deep, but the others with it');
 });
 
 test.each(['--faults crash', '--every 1s', '--plan faults.txt'])('fuzz --deep rejects %s', async (flag) => {

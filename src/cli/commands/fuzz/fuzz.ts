@@ -11,7 +11,8 @@ import { fuzzedStates, notGuaranteedOf, runFuzzer, shrinkViolation } from '#libr
 import { knownRules } from '#library/input.ts';
 import { violationOf } from '#library/result.ts';
 import { linkOfFinding, replayRun } from '#library/run.ts';
-import { withInterruption } from '#library/states.ts';
+import { withDetail, withInterruption } from '#library/states.ts';
+import type { RunResult } from '#library/types.ts';
 import { isShortName, shortName } from '#model/own-name.ts';
 import { countedNotes, type ProtocolPlugin } from '#model/plugin.ts';
 import { explainRefusal } from '#model/strings/strings.ts';
@@ -178,7 +179,12 @@ async function documentOf(
   small: Trace | null,
 ): Promise<Omit<FuzzDocument, 'interrupted'>> {
   const { tally, worked, fired, found, failures, error } = progress;
-  const { properties, outcome } = fuzzedStates(plugin, progress);
+  const states = fuzzedStates(plugin, progress);
+  // The shrunk run may have other nodes and values than the one that was found, so the details come from its replay.
+  const replayed =
+    found &&
+    small &&
+    replayRun({ plugin, shared: { trace: small, position: small.length, checksum: null } }, found.verdict.property);
   const notes = countedNotes(plugin);
   return {
     protocol: shortName(plugin.protocol.name),
@@ -193,19 +199,20 @@ async function documentOf(
     virtualHours: tally.millis / 3_600_000,
     seconds: worked / 1_000,
     violation:
-      found === null || small === null
+      found === null || small === null || replayed === null
         ? null
         : {
             law: found.verdict.property,
-            ...explainViolation(plugin, found.verdict, small),
+            ...explainViolation(plugin, found.verdict, replayed),
             seed: found.seed,
             events: small.length,
             choices: choicesOf(small),
             link: await linkOfFinding(plugin, small),
             found: { events: found.trace.length, choices: choicesOf(found.trace) },
           },
-    properties,
-    outcome,
+    ...(found && replayed
+      ? withDetail(states, found.verdict.property, replayed.propertyDetails[found.verdict.property] ?? {})
+      : states),
     notGuaranteed: notGuaranteedOf(plugin, tally),
     audit: tally.audit,
     coverage: { fired: notes.filter((note) => fired.has(note)), never: notes.filter((note) => !fired.has(note)) },
@@ -214,15 +221,13 @@ async function documentOf(
   };
 }
 
-/** The shrunk run may have other nodes and values than the one that was found, so the sentence comes from its replay. */
 function explainViolation(
   plugin: ProtocolPlugin,
   verdict: Verdict,
-  trace: Trace,
+  result: RunResult,
 ): { error: string } | { text: string } {
   const { property, params } = verdict;
   if (property === NODE_THREW) return { error: violationOf(plugin, verdict) };
-  const result = replayRun({ plugin, shared: { trace, position: trace.length, checksum: null } }, property);
   if (property === AUDIT) return { error: result.violation! };
   return { text: result.propertyDetails[property]?.failure ?? violationText(plugin, LANGUAGE, property, params) };
 }

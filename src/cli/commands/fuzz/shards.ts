@@ -112,9 +112,8 @@ function documentIn(context: Context, file: string): ShardDocument | string {
   }
   const { success, output } = v.safeParse(FuzzForm, parsedJson(text));
   if (!success) return strings.noDocument;
-  // Older releases skipped a seed after two failures, and went on to report a pass.
-  const { shard, failures, error = failures[1] ?? null } = output;
-  return shard === null ? withViolation(strings.whole, output) : { ...output, shard, error };
+  const { shard } = output;
+  return shard === null ? withViolation(strings.whole, output) : { ...output, shard };
 }
 
 /** Reads what a job has written. A job writes only when it ends, so the file may be empty. */
@@ -180,17 +179,24 @@ function joined(documents: readonly ShardDocument[]): FuzzDocument {
 
 function joinedStates(
   documents: readonly FuzzDocument[],
-): Pick<FuzzDocument, 'properties' | 'outcome' | 'notGuaranteed'> {
+): Pick<FuzzDocument, 'properties' | 'propertyDetails' | 'outcome' | 'notGuaranteed'> {
   const rank = (state: (typeof STATES)[number]) => STATES.indexOf(state);
   // A later entry replaces an earlier one, so the worst state of each property goes last.
   const states = documents.flatMap(({ properties }) => Object.entries(properties));
   const properties = Object.fromEntries([...states, ...states.toSorted(([, a], [, b]) => rank(b) - rank(a))]);
-  const [worst] = documents.flatMap(({ outcome }) => outcome ?? []).toSorted((a, b) => rank(a.state) - rank(b.state));
+  const propertyDetails = Object.fromEntries(
+    Object.entries(properties).flatMap(([name, state]) => {
+      const detail = documents.find((one) => one.properties[name] === state)!.propertyDetails[name];
+      return detail === undefined ? [] : [[name, detail] as const];
+    }),
+  );
+  const worst = documents.map(({ outcome }) => outcome).toSorted((a, b) => rank(a.state) - rank(b.state))[0]!;
   const holding = outcomeStrings[LANGUAGE].holding(Object.values(properties).filter((one) => one === 'holds').length);
-  const outcome = worst?.state === 'holds' ? { ...worst, text: holding } : worst;
+  const outcome = worst.state === 'holds' ? { ...worst, text: holding } : worst;
   const failures = documents.flatMap(({ notGuaranteed }) => notGuaranteed.failures);
   return {
     properties,
+    propertyDetails,
     outcome,
     notGuaranteed: {
       runs: documents.reduce((all, { notGuaranteed }) => all + notGuaranteed.runs, 0),

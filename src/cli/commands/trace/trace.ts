@@ -82,13 +82,8 @@ export const trace = defineCommand({
       for (const line of lines) context.write(`${line}\n`);
       if (name === 'text') printOutcome(context, run, verdictsOf(plugin, scenario, moments).states);
     } else if (flags.format === undefined || name === 'ndjson') {
-      const { nothingToJudge, states } = verdictsOf(plugin, scenario, moments);
-      writeJsonList(
-        context,
-        { protocol: shortName(scenario.protocol), ...states, nothingToJudge },
-        'events',
-        eventObjects(run),
-      );
+      const { states } = verdictsOf(plugin, scenario, moments);
+      writeJsonList(context, { protocol: shortName(scenario.protocol), ...states }, 'events', eventObjects(run));
     } else {
       writeJson(context, { protocol: shortName(scenario.protocol), format: name, text: [...lines].join('\n') });
     }

@@ -162,8 +162,7 @@ test('a write is not reported as lost just because the lab cannot see a programâ
 test('a saved run has only the properties of its workload', async () => {
   const propertiesOf = async (code: ProgramCode, flags: string) => {
     const { out } = await labOn((await testRun(code, `${CALM} ${flags}`)).branch, 'replay run.lab.json --json');
-    const { laws, nothingToJudge } = JSON.parse(out) as { laws: object; nothingToJudge: string[] };
-    return [...Object.keys(laws), ...nothingToJudge];
+    return Object.keys(JSON.parse(out).properties);
   };
   expect(await propertiesOf(programs.set(), '-w g-set')).toEqual(['NothingLost', 'NothingInvented', 'KeepsRunning']);
   expect(await propertiesOf(programs.proxy('lin-kv'), '-w lin-kv --availability total')).toEqual([
