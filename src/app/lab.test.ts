@@ -7,7 +7,7 @@ import plugin from '#protocols/raft/index.ts';
 import { eventually } from '#testing/vitest/eventually.ts';
 import { Lab } from './lab.ts';
 import { keyEvents } from './run/key-events.ts';
-import type { OpenHost } from './run/run.ts';
+import type { OpenHost } from './run/workers.ts';
 
 /** Five servers and a client, with no planned faults. */
 const { scenario, id } = plugin.scenarios.find((preset) => preset.id === 'replication')!;

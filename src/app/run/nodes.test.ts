@@ -57,10 +57,10 @@ test('a run steps on the main thread until its postponed workers are ready, and 
   const requests: ((opened: OpenedHost) => void)[] = [];
   const openHost = () => new Promise<OpenedHost>((resolve) => requests.push(resolve));
   const run = new Run(openHost, raft, scenario, null, { replaced() {}, hostLost() {} });
-  run.postponeWorkers();
+  run.workers.postpone();
   await run.restartFrom(scenario);
   expect(requests).toHaveLength(0);
-  const starting = run.startWorkers();
+  const starting = run.workers.start();
   await run.step();
   expect(run.store.getState()).toMatchObject({ cursor: 1, host: { kind: 'in-place' } });
   requests[0]!({ host: { ...copyingHost, execute }, fallback: null });
@@ -76,9 +76,9 @@ test('postponed workers are closed if another run has opened before they are rea
   const requests: ((opened: OpenedHost) => void)[] = [];
   const openHost = () => new Promise<OpenedHost>((resolve) => requests.push(resolve));
   const run = new Run(openHost, raft, scenario, null, { replaced() {}, hostLost() {} });
-  run.postponeWorkers();
+  run.workers.postpone();
   await run.restartFrom(scenario);
-  const [starting, opening] = [run.startWorkers(), run.restartFrom(scenario)];
+  const [starting, opening] = [run.workers.start(), run.restartFrom(scenario)];
   requests[1]!({ host: { ...copyingHost, dispose: current }, fallback: null });
   await opening;
   requests[0]!({ host: { ...copyingHost, dispose: late }, fallback: null });
@@ -91,8 +91,8 @@ test('postponed workers start only once, even if both the page and a handout ask
   const { scenario } = raft.scenarios[0]!;
   const openHost = vi.fn(async (): Promise<OpenedHost> => ({ host: copyingHost, fallback: null }));
   const run = new Run(openHost, raft, scenario, null, { replaced() {}, hostLost() {} });
-  run.postponeWorkers();
+  run.workers.postpone();
   await run.restartFrom(scenario);
-  await Promise.all([run.startWorkers(), run.startWorkers()]);
+  await Promise.all([run.workers.start(), run.workers.start()]);
   expect(openHost).toHaveBeenCalledOnce();
 });

@@ -8,7 +8,7 @@ import paxos from '#protocols/paxos/index.ts';
 import raft from '#protocols/raft/index.ts';
 import twoPhase from '#protocols/two-phase/index.ts';
 import { Lab } from '#app/lab.ts';
-import type { OpenHost } from '#app/run/run.ts';
+import type { OpenHost } from '#app/run/workers.ts';
 
 afterEach(() => {
   vi.unstubAllGlobals();

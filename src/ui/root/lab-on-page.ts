@@ -2,7 +2,7 @@
 import { createElement } from 'react';
 import { createRoot } from 'react-dom/client';
 import { Lab } from '#app/lab.ts';
-import type { OpenHost } from '#app/run/run.ts';
+import type { OpenHost } from '#app/run/workers.ts';
 import { DEFAULT_PREFERENCES } from '#app/state.ts';
 import type { PluginSource } from '#model/plugin.ts';
 import { App } from './App.tsx';

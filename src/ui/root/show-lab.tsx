@@ -55,10 +55,10 @@ export async function showLab(
       ),
     );
     reveal();
-    requestAnimationFrame(() => runWhenIdle(() => void lab.run.startWorkers()));
+    requestAnimationFrame(() => runWhenIdle(() => void lab.run.workers.start()));
   };
 
-  lab.run.postponeWorkers();
+  lab.run.workers.postpone();
   if (!embedded) beginOnPage(lab, plugins);
   // A page, a question, an error and the progress of a long replay do not wait for the run.
   void waitUntil(lab.store, ({ dialog, problem }) => dialog !== null || problem !== null).then(render);

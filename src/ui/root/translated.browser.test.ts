@@ -7,7 +7,7 @@ import { comparisonOf } from '#app/play/compare/comparison-status.ts';
 import { compareWith } from '#app/play/compare/start.ts';
 import { openFileText, openFragment } from '#app/site/address/address.ts';
 import { Lab } from '#app/lab.ts';
-import type { OpenHost } from '#app/run/run.ts';
+import type { OpenHost } from '#app/run/workers.ts';
 import { followKey, openPanel, openPlan, placement, select } from '#app/tool-pages/placement/placement-store.ts';
 import { lessonNamed } from '#app/learn/course/course.ts';
 import { openLesson } from '#app/learn/open/lesson.ts';

@@ -4,7 +4,7 @@ import { createRoot } from 'react-dom/client';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { page, userEvent } from 'vitest/browser';
 import { Lab } from '#app/lab.ts';
-import type { OpenHost } from '#app/run/run.ts';
+import type { OpenHost } from '#app/run/workers.ts';
 import { InPlaceHost } from '#hosts/nodes/in-place-host.ts';
 import { plugins } from '#protocols/index.ts';
 import { App } from './App.tsx';

@@ -23,7 +23,7 @@ export async function openBeside(
   const status = comparisonOf(lab);
   controllerOf(lab).interrupt();
   status.getState()?.end();
-  const second = new Lab(lab.run.openHost, plugin, shared.trace.scenario, {}, lab.screen);
+  const second = new Lab(lab.run.workers.openHost, plugin, shared.trace.scenario, {}, lab.screen);
   const loadError = await second.run.openShared(plugin, shared, null);
   const comparison = new Comparison([lab, second], () => status.setState(null, true));
   status.setState(comparison, true);

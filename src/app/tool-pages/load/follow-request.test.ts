@@ -1,7 +1,7 @@
 /** @module-tag slow */
 import { expect, test } from 'vitest';
 import { Lab } from '#app/lab.ts';
-import type { OpenHost } from '#app/run/run.ts';
+import type { OpenHost } from '#app/run/workers.ts';
 import { InPlaceHost } from '#hosts/nodes/in-place-host.ts';
 import type { WrongAnswer } from '#model/load/load.ts';
 import store from '#protocols/store/index.ts';

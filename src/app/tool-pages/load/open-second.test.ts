@@ -5,7 +5,7 @@ import { linkTo, openFileText, openFragment, sharedRun } from '#app/site/address
 import { exportNames, exportRun } from '#app/site/exports/export-run.ts';
 import { Lab } from '#app/lab.ts';
 import { inWholeRun } from '#app/share/origin.ts';
-import type { OpenHost } from '#app/run/run.ts';
+import type { OpenHost } from '#app/run/workers.ts';
 import { decodeLink } from '#app/share/codec.ts';
 import { writeFile } from '#app/share/file.ts';
 import { replayWithMoments } from '#app/share/replaying.ts';
