@@ -64,7 +64,7 @@ const STORE_FIELDS = table(
   [
     [
       '`headline`, `outages`',
-      'What happened in one sentence, and what was down. See [the headline](../store-model.md#the-headline).',
+      'What happened in one sentence, and what was down. See [the headline](../measuring.md#the-headline).',
     ],
     ['`begun`', 'The requests that users started. It is exactly `ok` + `refused` + `unknown` + `open`.'],
     ['`refused`', 'Rejected without taking effect.'],
