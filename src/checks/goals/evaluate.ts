@@ -1,4 +1,4 @@
-/** Evaluates goals over whole runs. A goal is reached at the first moment at which it holds. See docs/goals.md. */
+/** Evaluates goals over whole runs. A goal is reached at the first moment at which it holds. See docs/exercises.md. */
 import { clockScheduler } from '#kernel/schedule.ts';
 import type { Goal } from '#model/story/guide.ts';
 import type { Millis } from '#model/protocol.ts';

@@ -103,7 +103,7 @@ export interface Scenario {
   readonly off?: readonly string[];
   /** The servers that lie in this run. By default they are the first ones, as many as the protocol's `byzantine`. */
   readonly byzantine?: readonly string[];
-  /** A goal that the run must reach, such as `c2.1 = ok 1`. See docs/goals.md. */
+  /** A goal that the run must reach, such as `c2.1 = ok 1`. See docs/exercises.md. */
   readonly expect?: string;
   /** The property that the run is meant to violate. Without it, all properties must hold. */
   readonly violates?: string;
