@@ -24,7 +24,6 @@ const ENDLESS = ['', 'serve', 'node', 'attach', 'test'];
 const READS_THE_DISK = 'dedup';
 
 const files = new Map<string, string>([
-  ['history.edn', '{:process 0 :type :invoke :f :read :value nil}\n{:process 0 :type :ok :f :read :value nil}\n'],
   ['faults.txt', '2s crash leader\n'],
   ['crash.txt', '300ms crash s1a\n'],
   ['destroy.txt', '400ms request c1 upload v1 sample 1\n1s request s1 destroy\n'],
