@@ -58,6 +58,7 @@ export const keywords: { readonly [id: string]: string | undefined } = {
   'scenario:store/cold-cache': 'cache stampede, thundering herd on a cache, cache restart',
   'scenario:store/lost-write': 'Raft versus asynchronous replication under load',
   'scenario:balancer/retry-storm': 'metastable failure, backpressure, cascading failure',
+  'scenario:balancer/drain-or-kill': 'take a server out of service, planned maintenance without errors',
   'scenario:key-placement/first':
     'how many keys move when I add a node, consistent hashing versus modulo, remove a node',
   'scenario:key-placement/virtual-nodes': 'uneven load, balance',

@@ -53,6 +53,7 @@ export const keywords = {
   'scenario:store/cold-cache': '缓存击穿, 缓存雪崩, 缓存重启, 缓存预热',
   'scenario:store/lost-write': '负载下对比 Raft 与异步复制',
   'scenario:balancer/retry-storm': '亚稳态故障, 背压, 级联故障, 服务雪崩',
+  'scenario:balancer/drain-or-kill': '下线服务器, 计划内维护时请求不出错',
   'scenario:key-placement/first': '添加节点要迁移多少数据, 一致性哈希对比取模, 移除节点',
   'scenario:key-placement/virtual-nodes': '负载不均, 数据分布不均',
   'scenario:key-placement/racks': '机架感知, 副本放置',
