@@ -81,8 +81,7 @@ test('the search opens during the introduction, and closing it keeps the introdu
 
 test('the manual has an index, pages with sections, and pictures', async ({ lab, page }) => {
   skipUnlessSampled();
-  await lab.open('#/docs/nothing');
-  await expect(lab.titled('Page not found')).toContainText('no page named “nothing”');
+  await lab.open('#/docs');
   await page.locator('a[href="#/docs/reference/commands"]').click();
   await page.getByRole('article').getByRole('cell').getByRole('link', { name: 'fuzz' }).first().click();
   await expect(page).toHaveURL(/#\/docs\/reference\/commands\?section=fuzz$/);
@@ -131,11 +130,19 @@ test('the samples of the log viewer open', async ({ lab, page }) => {
   }
 });
 
-test('the address of a folded page of the manual opens its section', async ({ page }) => {
+test('the address of a page that the manual no longer has opens the search for its name', async ({ lab, page }) => {
+  const field = page.getByRole('combobox', { name: 'Search' });
+  await page.goto('./#/docs/store-checks');
+  await expect(field).toHaveValue('store checks');
+  await expect(page.getByRole('listbox')).toHaveAttribute('aria-busy', 'false', { timeout: 30_000 });
+  await expect(page.locator('[data-result-id]:not([data-result-id^="docs:"])')).toHaveCount(0);
+  await page.getByRole('option').first().click();
+  await expect(page).toHaveURL(/#\/docs\/.*store/);
+  await expect(page.getByRole('article')).toBeVisible();
   await page.goto('./#/docs/pictures');
-  await expect(page.getByRole('heading', { name: 'Pictures', exact: true })).toBeFocused();
-  await page.goto('./#/docs/maelstrom');
-  await expect(page.getByRole('heading', { name: "The lab's servers in Maelstrom" })).toBeFocused();
+  await expect(field).toHaveValue('pictures');
+  await page.keyboard.press('Escape');
+  await expect(lab.titled('Page not found')).toContainText('no page named “pictures”');
 });
 
 test('the Chinese search answers a question, and only it downloads the Chinese vocabulary', async ({ lab, page }) => {

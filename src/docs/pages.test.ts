@@ -2,7 +2,6 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { expect, test } from 'vitest';
-import { locateInManual } from '#model/manual.ts';
 import { plugins } from '#protocols/index.ts';
 import { root } from '#setup/dependencies.mjs';
 import { anchorOf } from './markdown.ts';
@@ -38,17 +37,6 @@ test('every link to a scenario names one that exists', { tags: 'slow' }, async (
         if (!known.includes(id!)) missing.push(`${path}: ${link}`);
   }
   expect(missing).toEqual([]);
-});
-
-test('the address of every released page still leads to its text', () => {
-  const released = readFileSync(new URL('testdata/released-pages.txt', import.meta.url), 'utf8');
-  const links = released.match(/\S+/g)!.map((address) => {
-    const [page = '', anchor = null] = address.split('#');
-    const { name, section } = locateInManual(page, anchor);
-    return section === null ? `${name}.md` : `${name}.md#${section}`;
-  });
-  expect(links).toContain('presenting.md#pictures');
-  expect(links.filter((link) => !leadsSomewhere('docs/README.md', link))).toEqual([]);
 });
 
 test('CONTRIBUTING.md lists every page for contributors', () => {

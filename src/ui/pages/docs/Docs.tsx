@@ -1,6 +1,7 @@
 /** The manual: its index, one of its pages, or the glossary. */
 import { BookA, Keyboard, Library } from 'lucide-react';
-import { GLOSSARY_PATH, addressInManual, locateInManual } from '#model/manual.ts';
+import { useEffect } from 'react';
+import { GLOSSARY_PATH, addressInManual } from '#model/manual.ts';
 import { Card } from '#ui/shared/page/Card.tsx';
 import content from '#ui/shared/page/content.module.css';
 import { Section } from '#ui/shared/page/Section.tsx';
@@ -13,15 +14,26 @@ import { InEnglish } from './InEnglish.tsx';
 import { addressOfTerm, contents, languageOfPage, loadPage } from './manual.ts';
 import { docsStrings } from './strings/en.ts';
 
+const MAX_NAME_LENGTH = 60;
+
 export function Docs({ title, path, query }: PageProps) {
   const strings = useStrings(docsStrings);
   const parameters = new URLSearchParams(query);
-  const { name, section } = locateInManual(path.replace(/\.md$/, ''), parameters.get('section'));
+  const name = path.replace(/\.md$/, '');
+  const section = parameters.get('section');
   if (name === '') return <Index title={title} text={strings.text} />;
   if (name === GLOSSARY_PATH) return <Glossary subject={parameters.get('subject')} term={section} />;
   const page = loadPage(name);
-  if (page === null) return <Index title={strings.notFound.title} text={strings.notFound.text(name.slice(0, 60))} />;
+  if (page === null) return <MissingPage name={name.slice(0, MAX_NAME_LENGTH)} />;
   return <Article name={name} page={page} section={section} />;
+}
+
+/** The page's text has probably moved, so this searches the manual for its name. */
+function MissingPage({ name }: { readonly name: string }) {
+  const lab = useLab();
+  const { notFound } = useStrings(docsStrings);
+  useEffect(() => lab.openDialog({ type: 'palette', manualQuery: name.replaceAll(/[-/]/g, ' ').trim() }), [lab, name]);
+  return <Index title={notFound.title} text={notFound.text(name)} />;
 }
 
 function Index({ title, text }: { readonly title: string; readonly text: string }) {

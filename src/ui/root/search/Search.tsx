@@ -12,7 +12,7 @@ import dialogs from '#ui/shared/dialog/dialogs.module.css';
 import { takeTyped } from '#ui/shared/keyboard/typed-ahead.ts';
 import { plugins } from '#ui/shared/loading/plugins.ts';
 import controls from '#ui/shared/theme/controls.module.css';
-import { useLab, useStrings } from '#ui/shared/use-lab.ts';
+import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import { findLink } from '#app/share/link-repair.ts';
 import { isSavedPage } from '#ui/shared/saved-page.ts';
 import { discardDraft, useDraftField } from '#ui/shared/dialog/drafts.ts';
@@ -78,9 +78,10 @@ export function Search() {
 
 function Content({ choose }: { readonly choose: (entry: Entry) => void }) {
   const strings = useStrings(searchStrings);
+  const manualQuery = useLabState(({ dialog }) => (dialog?.type === 'palette' ? dialog.manualQuery : undefined));
   const [typedAhead] = useState(takeTyped);
-  const [query, setQuery] = useDraftField<string>('query', '', typedAhead || undefined);
-  const { results, problem, status, retry, firstResultOf } = useResults(query);
+  const [query, setQuery] = useDraftField<string>('query', '', typedAhead || manualQuery);
+  const { results, problem, status, retry, firstResultOf } = useResults(query, manualQuery);
   /** Whether the arrow keys or the pointer have picked a result since the last keystroke. */
   const picked = useRef(false);
   /** Enter chooses the first result for the typed text, even if the list has not been updated yet. */
@@ -138,7 +139,7 @@ function Content({ choose }: { readonly choose: (entry: Entry) => void }) {
   );
 }
 
-function useResults(query: string) {
+function useResults(query: string, manualQuery: string | undefined) {
   const lab = useLab();
   // Commands act on the moment at which the search opened, because the run waits while a dialog is open.
   const [state] = useState(() => lab.store.getState());
@@ -148,15 +149,19 @@ function useResults(query: string) {
   const current = state.plugin.protocol.name;
   useEffect(() => void catalogue.load(plugins(), current), [catalogue, current]);
   const find = useMemo(
-    () => (text: string) =>
-      text.trim() === '' ? suggested : (linkResults(state, text) ?? catalogue.search(text, state)),
+    () => (text: string) => {
+      if (text.trim() === '') return suggested;
+      if (text === manualQuery) return catalogue.search(text, state).filter(({ kind }) => kind === 'docs');
+      return linkResults(state, text) ?? catalogue.search(text, state);
+    },
     // oxlint-disable-next-line react/exhaustive-deps -- A new version of the catalogue gives other results.
-    [catalogue, state, suggested, version],
+    [catalogue, state, suggested, manualQuery, version],
   );
   const deferred = useDeferredValue(query);
   const found = useMemo(() => find(deferred), [find, deferred]);
   const readQuestion = useTypedQuestion(state);
   const parse = (text: string): Entry | string | null => {
+    if (text === manualQuery) return null;
     // Without a run there is nothing for a plan line to act on.
     const line = state.hasRun && findLink(text) === null ? typedLine(state, text) : null;
     if (line === null) return readQuestion(text);
