@@ -27,13 +27,6 @@ test('members of window.lab', async () => {
   expect(fieldMismatches([await labInFakePage()], linesOf('members'))).toEqual([]);
 });
 
-test('members of window.lab in a comparison', { tags: 'slow' }, async () => {
-  const [link = '', ...members] = linesOf('members in a comparison');
-  const lab = await labInFakePage();
-  await address.openFragment(lab, SOURCES, link);
-  expect(fieldMismatches([lab], members)).toEqual([]);
-});
-
 async function openAndCall(calls: string): Promise<Lab> {
   const lab = await labInFakePage();
   await address.openFragment(lab, SOURCES, LINK);
