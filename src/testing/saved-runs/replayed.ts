@@ -7,7 +7,6 @@ import { ownSource } from '#hosts/own/source.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { FIXED_LANGUAGE } from '#model/language.ts';
 import type { Trace } from '#model/trace.ts';
-import type { World } from '#model/world.ts';
 import { plugins } from '#protocols/index.ts';
 import { eventText, RunningHash } from './digest.ts';
 import { problemOf, type Problem } from './problem.ts';
@@ -42,12 +41,8 @@ async function open({ name, source }: Saved): Promise<Opened> {
   return { plugin, ...shared, trace: { ...shared.trace, scenario: formerCode?.scenario ?? shared.trace.scenario } };
 }
 
-/** Returns null if the run replays as it was saved. `before` is called with the world before each event. */
-export function replaySaved(
-  saved: Saved,
-  { plugin, trace, checksum }: Opened,
-  before: (world: World) => void = () => {},
-): Problem | null {
+/** Returns null if the run replays as it was saved. */
+export function replaySaved(saved: Saved, { plugin, trace, checksum }: Opened): Problem | null {
   const length = trace.length === 0 ? SCENARIO_EVENTS : trace.length;
   const run = replaying(plugin, { trace: { ...trace, length }, position: 0, checksum });
   const fold = new RunningHash();
@@ -63,11 +58,10 @@ export function replaySaved(
         loadError === null || trace.length === 0 ? null : explain(loadError, FIXED_LANGUAGE),
       );
     }
-    const { choice, world } = next.value;
+    const { choice } = next.value;
     if (choice !== null) {
       events.push(eventText(next.value));
       fold.add(events.at(-1)!);
     }
-    if (world.seq < length) before(world);
   }
 }
