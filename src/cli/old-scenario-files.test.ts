@@ -46,8 +46,12 @@ test('a file of format 1 gets the rules that fixed later bugs, unless it switche
   expect((await run({ ...file, off }, '--until 5ms')).saved.off).toEqual(off);
 });
 
-test('in a file of format 12, three isolated servers of five stay isolated', async () => {
-  const { report, err } = await run(THREE_ISOLATED);
+test.each([
+  ['nothing else', {}],
+  ['a message by number', { plan: [...THREE_ISOLATED.plan, '9s drop n1>n2#9999'] }],
+  ['a correction', { uncorrected: ['bounded-buffers'] }],
+])('three isolated servers of five stay isolated in a file of format 12 that names %s', async (_, change) => {
+  const { report, err } = await run({ ...THREE_ISOLATED, ...change });
   expect(report.operations[0].outcome).not.toBe('ok');
   expect(err).toContain(CHANGED);
 });

@@ -37,15 +37,12 @@ export function withCurrentCode(plugin: ProtocolPlugin, scenario: Scenario): Sce
 /**
  * Turns a recording's scenario, as a link or file has just given it, into that of a new run. It gets the current code, and
  * its plan is read again with the current meanings, which may fail. Its settings and disks stay. Like a scenario file, it
- * keeps its code, and the old `isolate` and `reconnect`, if it names a message by number or a correction.
+ * keeps its code if it names a message by number or a correction.
  */
 export function withCurrentCodeAndMeanings(plugin: ProtocolPlugin, recorded: Scenario): Assembled {
   const keepsCode = namesMessage(recorded) || namesCorrection(plugin, recorded);
   const scenario = keepsCode ? recorded : withCurrentCode(plugin, recorded);
-  const lines = recorded.plan.map((line) => {
-    const isKept = keepsCode && (line[1].type === 'partition' || line[1].type === 'mend');
-    return (isKept ? undefined : typedLines.get(line[1])) ?? printPlan([line]);
-  });
+  const lines = recorded.plan.map((line) => typedLines.get(line[1]) ?? printPlan([line]));
   const loadErrors: LoadError[] = [];
   const plan = checkedPlan(loadErrors, plugin, scenario, lines);
   return {
