@@ -1,6 +1,5 @@
 /** Generates the page that lists each correction once, under the format that introduced it. */
 import { FIXED_LANGUAGE } from '#model/language.ts';
-import type { Setting } from '#model/protocol.ts';
 import { plugins } from '#protocols/index.ts';
 import { code, page, table, type Section } from './markdown.ts';
 
@@ -14,21 +13,8 @@ interface ListedCorrection {
 const ABOUT = `A [correction](../compatibility.md#corrections) fixes a bug in the lab’s own code. A run that was recorded in an earlier format
 replays without it.`;
 
-/** Settings that exist only so that older runs replay. This page lists them instead of the subjects' pages. */
-const CORRECTING_SWITCHES: ReadonlySet<string> = new Set([
-  'distinctCopies',
-  'retryExtensions',
-  'rotateServers',
-  'simplified',
-  'strictFsync',
-  'strictRejoin',
-  'unquoteNames',
-]);
-
 const ABOUT_SWITCHES =
-  'These fixes are settings. A new run has the default, and an older saved run has the other value.';
-
-export const isCorrectingSwitch = ({ key }: Setting): boolean => CORRECTING_SWITCHES.has(key);
+  'These fixes are settings. A new run has the default, and an older saved run has the other value. The lab shows them only in such a run.';
 
 export async function correctionsPage(): Promise<string> {
   const corrections = await collectCorrections();
@@ -48,7 +34,8 @@ function linkTo(subjects: readonly string[]): string {
 
 async function switchesSection(): Promise<Section> {
   const loaded = await Promise.all(plugins.map(({ load }) => load()));
-  const rows = [...CORRECTING_SWITCHES].map((key) => {
+  const switches = loaded.flatMap(({ protocol }) => protocol.settings.filter(({ forOldRuns }) => forOldRuns));
+  const rows = [...new Set(switches.map(({ key }) => key))].toSorted().map((key) => {
     const having = loaded.filter(({ protocol }) => protocol.settings.some((setting) => setting.key === key));
     const { protocol, strings } = having[0]!;
     const { value } = protocol.settings.find((setting) => setting.key === key)!;

@@ -1,9 +1,9 @@
 /** The tables of a protocol's client commands, settings, rules and properties. */
+import { offeredSettings } from '#model/presets.ts';
 import { FIXED_LANGUAGE } from '#model/language.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Setting } from '#model/protocol.ts';
 import { clientCommandRows } from './client-commands.ts';
-import { isCorrectingSwitch } from './corrections.ts';
 import { code, type Row } from './markdown.ts';
 import { cited } from './references.ts';
 
@@ -24,14 +24,12 @@ export function protocolTables({ protocol, strings, rules, properties, commands 
       title: 'Settings',
       note: 'These are the defaults of a new run. Scenarios can set other values.',
       heads: ['name', 'default', 'values', ''],
-      rows: protocol.settings
-        .filter((setting) => !isCorrectingSwitch(setting))
-        .map((setting) => [
-          [setting.key, ...(setting.also ?? [])].map((name) => code(name)).join(' or '),
-          code(String(setting.value) || '(empty)'),
-          valuesOf(setting),
-          describe(says.settings[setting.key]!),
-        ]),
+      rows: offeredSettings(protocol.settings).map((setting) => [
+        [setting.key, ...(setting.also ?? [])].map((name) => code(name)).join(' or '),
+        code(String(setting.value) || '(empty)'),
+        valuesOf(setting),
+        describe(says.settings[setting.key]!),
+      ]),
     },
     {
       title: 'Rules that can be switched off',

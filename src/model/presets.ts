@@ -19,12 +19,17 @@ export function presetIn({ setting }: Presets, config: Config): string {
   return String(config[setting.key] ?? setting.value);
 }
 
+/** Leaves out the settings for old runs, unless `config` has their old value. */
+export function offeredSettings(settings: readonly Setting[], config: Config = {}): readonly Setting[] {
+  return settings.filter(({ key, value, forOldRuns }) => forOldRuns !== true || (config[key] ?? value) !== value);
+}
+
 /** The settings that a form shows, with their values. A setting that has the protocol's default has the preset's default. */
 export function formSettings(
   { protocol, presets }: Plugin,
   config: Config,
 ): readonly { readonly setting: Setting; readonly value: Plain }[] {
-  return (presets?.settingsFor(config) ?? protocol.settings).map((setting) => {
+  return offeredSettings(presets?.settingsFor(config) ?? protocol.settings, config).map((setting) => {
     const general = protocol.settings.find(({ key }) => key === setting.key)!.value;
     const given = config[setting.key] ?? general;
     return { setting: withoutPlaceholder(setting, general), value: given === general ? setting.value : given };

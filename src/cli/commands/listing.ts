@@ -1,7 +1,8 @@
 /** The `scenarios`, `rules` and `settings` commands, which list the choices for one protocol or for all of them. */
 import { shortName } from '#model/own-name.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
-import { listedScenarios, type ScenarioPreset } from '#model/scenario-preset.ts';
+import { offeredSettings } from '#model/presets.ts';
+import { listedScenarios } from '#model/scenario-preset.ts';
 import type { Setting } from '#model/protocol.ts';
 import { BadInput, defineCommand, pluginsOf, EXIT, table, writeJson, type Command } from '#cli/command.ts';
 import { JSON_FLAG } from '#cli/flags.ts';
@@ -11,13 +12,11 @@ interface Listing<Item extends object> {
   readonly name: string;
   readonly about: string;
   readonly items: (plugin: ProtocolPlugin) => readonly Item[];
-  /** Former names that still work. Only `--json` lists them, because scripts may rely on them. */
-  readonly earlier?: (plugin: ProtocolPlugin) => readonly Item[];
   /** The columns that follow the protocol's name. */
   readonly columns: (item: Item) => readonly string[];
 }
 
-function listing<Item extends object>({ name, about, items, earlier = () => [], columns }: Listing<Item>): Command {
+function listing<Item extends object>({ name, about, items, columns }: Listing<Item>): Command {
   return defineCommand({
     name,
     positionals: '[<protocol>]',
@@ -25,29 +24,21 @@ function listing<Item extends object>({ name, about, items, earlier = () => [], 
     flags: { json: JSON_FLAG },
     async run({ flags, positionals: [protocol, extra] }, context) {
       if (extra !== undefined) throw new BadInput(cli.wrong.tooMuchFor(extra, name));
-      const json = flags.json === true;
       const listed = (await pluginsOf(context, protocol)).flatMap((plugin) =>
-        [...items(plugin), ...(json ? earlier(plugin) : [])].map((item) => ({
+        items(plugin).map((item) => ({
           protocol: shortName(plugin.protocol.name),
           item,
         })),
       );
-      if (json) writeJson(context, { [name]: listed.map(({ protocol: of, item }) => ({ protocol: of, ...item })) });
+      if (flags.json === true)
+        writeJson(context, { [name]: listed.map(({ protocol: of, item }) => ({ protocol: of, ...item })) });
       else context.write(table(listed.map(({ protocol: of, item }) => [of, ...columns(item)])));
       return EXIT.ok;
     },
   });
 }
 
-interface ListedScenario extends Pick<ScenarioPreset, 'id' | 'until'> {
-  readonly breaks: ScenarioPreset['violates'];
-  readonly title: string;
-  readonly watch: string;
-  /** For a former name, the scenario that it opens now. */
-  readonly opens?: string;
-}
-
-export const scenarios = listing<ListedScenario>({
+export const scenarios = listing({
   name: 'scenarios',
   about: 'Lists the built-in scenarios and what to watch for in each.',
   items: ({ scenarios, strings: { [LANGUAGE]: said } }) =>
@@ -57,17 +48,6 @@ export const scenarios = listing<ListedScenario>({
       until,
       breaks: violates,
     })),
-  earlier: ({ scenarios, strings: { [LANGUAGE]: said } }) =>
-    scenarios.flatMap(({ id, until, also = [] }) =>
-      also.map((name) => ({
-        id: name,
-        title: said.scenarios[id]!.title,
-        watch: cli.earlierScenarioName(id),
-        until,
-        breaks: null,
-        opens: id,
-      })),
-    ),
   columns: ({ id, title, watch }) => [id, title, watch],
 });
 
@@ -79,16 +59,12 @@ export const rules = listing({
   columns: ({ id, title, source }) => [id, title, source],
 });
 
-/** `later` is an internal field. It is listed only where a release has printed it, because its types there must not change. */
-const LAST_LISTED_FORMAT = 4;
-
 export const settings = listing({
   name: 'settings',
   about: 'Lists the settings that you can change with --set.',
   items: ({ protocol, strings: { [LANGUAGE]: said } }) =>
-    protocol.settings.map(({ later, replyWithin: _, expiry: __, ...setting }) => ({
+    offeredSettings(protocol.settings).map(({ later: _, replyWithin: __, expiry: ___, ...setting }) => ({
       ...setting,
-      ...(later !== undefined && later.since <= LAST_LISTED_FORMAT && { later }),
       title: said.settings[setting.key]?.title ?? '',
       text: said.settings[setting.key]?.text ?? '',
     })),

@@ -8,6 +8,7 @@ import { badInputOf, strings as library } from '#library/input.ts';
 import type { SweepValue, SweepValues } from '#library/measure-types.ts';
 import { designNamed } from '#library/measure.ts';
 import { MAX_SWEEP_RUNS, type Axes } from '#library/sweep.ts';
+import { offeredSettings } from '#model/presets.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Setting } from '#model/protocol.ts';
 import { settingValue } from '#model/setting-value.ts';
@@ -18,7 +19,7 @@ const strings = storeEnglish.sweep;
 /** Throws BadInput. */
 export function axesOf(plugin: ProtocolPlugin, flags: readonly string[] = []): Axes {
   const { settings } = plugin.protocol;
-  const known = ['design', ...settings.map(({ key }) => key)];
+  const known = ['design', ...offeredSettings(settings).map(({ key }) => key)];
   const axes = new Map<string, readonly SweepValue[]>();
   for (const flag of flags) {
     const [typed = '', list] = flag.split(/=(.*)/s);

@@ -27,7 +27,7 @@ export const RECOVERY_SETTINGS = [
   { key: 'copyTime', kind: 'number', value: 20, min: 1, max: 10_000, unit: 'ms' },
   { key: 'replayTime', kind: 'number', value: 10, min: 1, max: 10_000, unit: 'ms' },
   ...TIMEOUT_SETTINGS,
-  { key: 'unquoteNames', kind: 'switch', value: true, later: { since: 5, before: false } },
+  { key: 'unquoteNames', kind: 'switch', value: true, later: { since: 5, before: false }, forOldRuns: true },
   { ...ROTATE_SERVERS, later: { since: 9, before: false } },
 ] as const satisfies readonly Setting[];
 

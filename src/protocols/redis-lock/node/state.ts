@@ -16,7 +16,7 @@ export const SETTINGS = [
   ...REDIS_SETTINGS,
   { key: 'wallClock', kind: 'switch', value: true },
   { key: 'waitReplicas', kind: 'number', value: 0, min: 0, max: 7, unit: '', later: { since: 4, before: 0 } },
-  { key: 'retryExtensions', kind: 'switch', value: true, later: { since: 6, before: false } },
+  { key: 'retryExtensions', kind: 'switch', value: true, later: { since: 6, before: false }, forOldRuns: true },
 ] as const satisfies readonly Setting[];
 
 export const usesWallClock = ({ config }: Pick<Env, 'config'>): boolean => config['wallClock'] === true;

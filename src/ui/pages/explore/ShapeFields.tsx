@@ -10,6 +10,7 @@ import {
   type FaultKind,
   type ShapeDraft,
 } from '#app/tool-pages/explore/explore.ts';
+import { offeredSettings } from '#model/presets.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Scenario } from '#model/trace.ts';
 import { PlanWarnings } from '#ui/run/dialogs/scenario/PlanWarnings.tsx';
@@ -175,7 +176,7 @@ function FixedSettings({
         }
       >
         <option value="">{strings.fix}</option>
-        {all
+        {offeredSettings(all)
           .filter(({ key }) => !(key in settings))
           .map(({ key }) => (
             <option key={key} value={key}>

@@ -3,6 +3,7 @@ import { addressOfLoadTest, loadPageOf } from '#app/tool-pages/load/load-address
 import { comparisonOf } from '#app/play/compare/comparison-status.ts';
 import type { Lab } from '#app/lab.ts';
 import { beginScenario } from '#app/play/scenarios/open-scenario.ts';
+import { offeredSettings } from '#model/presets.ts';
 import type { Language } from '#model/language.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { ScenarioPreset } from '#model/scenario-preset.ts';
@@ -68,7 +69,9 @@ export function protocolEntries(
     ...experimentEntries(plugin, language),
     ...rules.map(({ id }) => itemEntry(plugin, language, 'rule', id, strings.rules[id])),
     ...propertyEntries(plugin, language),
-    ...protocol.settings.map(({ key }) => itemEntry(plugin, language, 'setting', key, strings.settings[key])),
+    ...offeredSettings(protocol.settings).map(({ key }) =>
+      itemEntry(plugin, language, 'setting', key, strings.settings[key]),
+    ),
   ];
 }
 

@@ -22,6 +22,7 @@ export const ROTATE_SERVERS = {
   kind: 'switch',
   value: true,
   later: { since: 6, before: false },
+  forOldRuns: true,
 } as const satisfies Setting;
 
 /** Offered by every replicated log. A protocol without the `sessions` setting has no sessions. */

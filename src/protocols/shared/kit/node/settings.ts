@@ -27,4 +27,5 @@ export const STRICT_FSYNC = {
   kind: 'switch',
   value: true,
   later: { since: 5, before: false },
+  forOldRuns: true,
 } as const satisfies Setting;

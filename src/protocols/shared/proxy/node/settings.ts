@@ -14,7 +14,7 @@ export const PROXY_SETTINGS = [
   { key: 'retryBudget', kind: 'number', value: 0, min: 0, max: 100, unit: '%' },
   { key: 'hedgeAfter', kind: 'number', value: 0, min: 0, max: 60_000, unit: 'ms' },
   { key: 'loadReportInterval', kind: 'number', value: 0, min: 0, max: 60_000, unit: 'ms' },
-  { key: 'simplified', kind: 'switch', value: false, later: { since: 5, before: true } },
+  { key: 'simplified', kind: 'switch', value: false, later: { since: 5, before: true }, forOldRuns: true },
 ] as const satisfies readonly Setting[];
 
 export interface ProxyConfig {
