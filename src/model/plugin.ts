@@ -106,7 +106,7 @@ export interface ProtocolPlugin<S = unknown, M = unknown, D = unknown, G = unkno
   readonly glossary?: () => Promise<Localized<readonly GlossaryEntry[]>>;
   /** Returns the event that a step moves to, for plugins that skip some events. */
   stepFrom?(moments: readonly Moment[], cursor: number, direction: 1 | -1): number;
-  /** The kinds of timers that random tests may fire. Seeds index into this list, so its order must never change. */
+  /** The kinds of timers that random tests may fire. Its order decides the run of each seed. */
   readonly timers: readonly string[];
   /** The consistency that clients are guaranteed in this scenario with all rules on, or null if there is no `spec`. */
   guarantee(scenario: Scenario): Guarantee | null;
@@ -140,7 +140,7 @@ export interface ProtocolPlugin<S = unknown, M = unknown, D = unknown, G = unkno
 }
 
 export interface Measurements {
-  /** The JSON field `measurements`. Its names must not change after a release. */
+  /** The JSON field `measurements`. */
   readonly values: { readonly [name: string]: Plain };
   /** The same as sentences for the summary of a run. A label has at most 11 characters. */
   readonly lines: readonly { readonly label: string; readonly text: string }[];

@@ -1,6 +1,6 @@
 /**
- * The scenarios as they were until 1.9.0, on six servers in overlapping groups. Old links contain them, and lessons,
- * random tests and scripts with their own plan still start from them, so they must not change.
+ * The scenarios as they were until 1.9.0, on six servers in overlapping groups. Old links contain them, and lessons
+ * still start from them, so they must not change.
  */
 import type { Scenario } from '#model/trace.ts';
 import { servers } from '#protocols/shared/kit/scenarios/scenario-spec.ts';

@@ -8,10 +8,7 @@ const PERIOD = 7;
 
 export type RareSettings = { readonly [key: string]: readonly Plain[] };
 
-/**
- * With all rules on, a seed gets the test for its remainder modulo 7, if there is one. The remainders of a subject's
- * frozen seeds (`testing/saved-runs`) must keep their usual tests.
- */
+/** With all rules on, a seed gets the test for its remainder modulo 7, if there is one. */
 export function withRareCases(
   usual: RandomTests,
   byRemainder: { readonly [remainder: number]: (seed: number) => RandomTest },
