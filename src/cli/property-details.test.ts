@@ -5,7 +5,7 @@ import type { PropertyStates } from '#library/types.ts';
 import { plugins } from '#protocols/index.ts';
 import { serverOf } from '#testing/attach/workloads/server.ts';
 import { labOn, testRun } from '#testing/attach/workloads/test-run.ts';
-import { commandLine } from '#testing/command-line.ts';
+import { commandLine } from '#testing/command-line/command-line.ts';
 
 async function documentOf(line: string, files = {}) {
   return JSON.parse((await commandLine(`${line} --json`, { plugins, files })).out);
