@@ -46,7 +46,7 @@ const last = (events: readonly ClientEffect[]): Monitored => watched(events).at(
 test('sequential operations take effect in order', () => {
   const known = last([call('c1.1', 'put x 1'), reply('c1.1'), call('c2.1', 'get x'), reply('c2.1', '1')]);
   expect(known.wrong).toBeNull();
-  expect(known.returned).toBe(2);
+  expect(known.pending).toEqual([]);
   expect(listed(known.ways[0]!.order)).toEqual(['c1.1', 'c2.1']);
 });
 

@@ -65,8 +65,6 @@ export interface Monitored {
    */
   readonly settled: KeyTable<Plain>;
   readonly pending: readonly Pending[];
-  /** The number of operations that have returned, excluding failed ones. */
-  readonly returned: number;
   /** Once set, this never changes, because a history with a non-linearizable prefix is not linearizable. */
   readonly wrong: WrongOperation | null;
   /** The moment at which there were too many ways to keep, or null. */
@@ -76,6 +74,8 @@ export interface Monitored {
    * responds.
    */
   readonly whole: WholeOrder | null;
+  /** The moment at which a separate search found that the history is not sequentially consistent, if it has. */
+  readonly notSequential: number | 'unknown' | null;
 }
 
 /** A valid order, with the moment of each operation's call, or 'unknown' if that search also reached its limit. */
@@ -97,10 +97,10 @@ export function initialMonitor(spec: Spec | null, { disks }: Pick<Scenario, 'dis
     ways: [{ state: hasKeys ? {} : initial, early: new Map(), order: null }],
     settled: hasKeys ? tableOf(initial as Table<Plain>) : EMPTY_TABLE,
     pending: [],
-    returned: 0,
     wrong: null,
     lost: null,
     whole: null,
+    notSequential: null,
   };
 }
 
@@ -169,7 +169,6 @@ function replied(spec: Spec, now: Monitored, { op, outcome, result }: Reply, seq
     case 'unknown':
       return {
         ...now,
-        returned: now.returned + 1,
         pending: now.pending.map((one) => (one === returns ? { ...one, optional: true } : one)),
       };
   }
@@ -215,10 +214,9 @@ function explained(spec: Spec, now: Monitored, returns: Pending, result: Plain, 
   if (ways.length === 0)
     return {
       ...now,
-      returned: now.returned + 1,
       wrong: { op: returns.op, seq, command: returns.command, result, refused: false, states: statesOf(queue) },
     };
-  return { ...now, ways, returned: now.returned + 1, pending: now.pending.filter((one) => one !== returns) };
+  return { ...now, ways, pending: now.pending.filter((one) => one !== returns) };
 }
 
 /** Extends a way with this operation taking effect next. */

@@ -18,7 +18,7 @@ const BLOCKING = 'non-blocking';
 export type HistoryResult = Verdict | 'unknown' | null;
 
 /** What the checkers have found in a run up to some event. */
-export interface Findings {
+interface Findings {
   readonly checkState: CheckState;
   readonly world: World;
   /** The properties that have had nothing to check. */
@@ -32,7 +32,7 @@ export interface Findings {
   readonly guaranteed: HistoryResult;
   readonly lostWrites: readonly OpId[];
   /** What the first of the `lostWrites` wrote, if that is known. */
-  readonly lostValue?: string | null;
+  readonly lostValue: string | null;
 }
 
 /** `property` names the property whose text describes the failure. `seq` is null if the event is not known. */
@@ -140,7 +140,7 @@ function lostWriteFailure(
   { off }: Scenario,
   findings: Findings,
 ): readonly PropertyResult[] {
-  const { checkState, lostWrites, lostValue = null } = findings;
+  const { checkState, lostWrites, lostValue } = findings;
   const [op] = lostWrites;
   if (op === undefined) return [];
   const durable = properties.find((property) => property.lostWriteExemption !== undefined);

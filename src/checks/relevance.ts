@@ -2,8 +2,19 @@
 import type { Property } from '#model/property.ts';
 import type { Moment, World } from '#model/world.ts';
 
+/** The parts of a property that decide whether a moment is a case for it. */
+export type CaseTest = Pick<Property, 'name'> & {
+  readonly [part in 'meetsDeadline' | 'waits' | 'appliesTo' | 'unmetPremise']?: Property[part] | undefined;
+};
+
+/** Properties have many shapes, so reading these fields from them at every event would be slow. */
+// oxlint-disable-next-line typescript/unbound-method -- No property uses `this`.
+export function caseTestOf({ name, meetsDeadline, waits, appliesTo, unmetPremise }: Property): CaseTest {
+  return { name, meetsDeadline, waits, appliesTo, unmetPremise };
+}
+
 /** Whether a property had something to check in this moment, so that finding no violation means that it holds. */
-export function hasCase(property: Property, moment: Moment, was: World, observed: unknown, before: unknown): boolean {
+export function hasCase(property: CaseTest, moment: Moment, was: World, observed: unknown, before: unknown): boolean {
   const applies =
     property.meetsDeadline?.(moment, was, observed, before) ??
     (property.waits?.(observed) !== false && property.appliesTo?.(moment, was, observed) === true);
@@ -12,14 +23,16 @@ export function hasCase(property: Property, moment: Moment, was: World, observed
 
 /** Filters `properties` down to those that had nothing to check in this moment either. */
 export function propertiesWithoutCase(
-  properties: readonly Property[],
+  properties: readonly CaseTest[],
   moment: Moment,
   was: World,
-  { observed }: { readonly observed: unknown },
-  before: { readonly observed: unknown },
-): readonly Property[] {
-  const left = properties.filter((property) => !hasCase(property, moment, was, observed, before.observed));
-  return left.length === properties.length ? properties : left;
+  observed: unknown,
+  before: unknown,
+): readonly CaseTest[] {
+  let left = properties;
+  for (const property of properties)
+    if (hasCase(property, moment, was, observed, before)) left = left.filter((other) => other !== property);
+  return left;
 }
 
 /** The most significant kind of change in a moment. It determines which properties are checked. */

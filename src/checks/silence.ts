@@ -21,7 +21,8 @@ export function checkSilence(
   world: World,
   until: Millis = Infinity,
 ): CheckState {
-  if (plugin.properties.every((property) => property.meetsDeadline === undefined)) return checkState;
+  if (until <= world.now || plugin.properties.every((property) => property.meetsDeadline === undefined))
+    return checkState;
   const end = Math.min(until, clockScheduler(scenario)(world)?.[0] ?? world.now + LONGEST_SILENCE_MS);
   const checkAt = (state: CheckState, now: Millis): CheckState => checkDeadlines(plugin, state, { ...world, now });
   const failures = ({ violated, excused }: CheckState): number => violated.length + excused.length;

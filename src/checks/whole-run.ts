@@ -9,7 +9,7 @@ import type { Scenario } from '#model/trace.ts';
 import type { Moment } from '#model/world.ts';
 import { checking } from './linearizability/check.ts';
 import { specModel } from './linearizability/spec-model.ts';
-import { concerns } from './monitor.ts';
+import { concerns, type WrongOperation } from './monitor.ts';
 
 /** The clients' requests and responses. Each operation is treated as a separate process. */
 export interface ClientHistory {
@@ -53,6 +53,15 @@ export function clientHistory(spec: Spec, moments: Iterable<Moment>): ClientHist
     }
   }
   return { events, seqs };
+}
+
+/** Describes the checker's finding as the monitor would. */
+export function wrongOperationIn(
+  { events, seqs }: ClientHistory,
+  { op, event, states }: Extract<RunCheckResult, { verdict: false }>,
+): WrongOperation {
+  const command = events.find(({ process }) => process === op)!.value;
+  return { op, seq: seqs[event]!, command, result: events[event]!.value, refused: false, states };
 }
 
 /**

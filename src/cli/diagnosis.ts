@@ -119,7 +119,7 @@ export async function warnOfLabBug(
 }
 
 function hasFailure(record: RunRecord): boolean {
-  if (record.world.seq > LONG_RUN_EVENTS) return record.threw !== null || record.verdicts().violated.length > 0;
+  if (record.world.seq > LONG_RUN_EVENTS) return record.verdicts().violated.length > 0;
   return (
     record.report().operations.some(({ outcome }) => outcome !== null && outcome !== 'ok') ||
     record.verdicts().results.some(({ failure }) => failure !== null)

@@ -85,8 +85,7 @@ export function createReport(
   const preface = off.length === 0 ? '' : `${describeRulesOff(off, LANGUAGE)}\n\n`;
   const told = story === null ? '' : `${preface}${transcriptOf(story, LANGUAGE)}\n`;
   const text = headline && told + summary(plugin, trace, document, record, headline) + remarks.map(remarkLine).join('');
-  const hasThrown = isOwnName(scenario.protocol) && record.threw !== null;
-  return { document, text, hasFailed: violated.length > 0 || hasThrown };
+  return { document, text, hasFailed: violated.length > 0 };
 }
 
 function remarkLine(remark: SavedRemark): string {

@@ -2,7 +2,8 @@
 import { readShape } from '#app/tool-pages/explore/shape.ts';
 import { notGuaranteedText } from '#app/narration/verdicts/outcome.ts';
 import type { FoundViolation } from '#checks/fuzz/fuzzer.ts';
-import { Run, NODE_THREW } from '#checks/fuzz/run.ts';
+import { Run } from '#checks/fuzz/run.ts';
+import { NODE_THREW } from '#checks/properties.ts';
 import { Shrink } from '#checks/fuzz/shrink.ts';
 import type { Tally } from '#checks/fuzz/tally.ts';
 import { searchResults } from '#checks/search-states.ts';

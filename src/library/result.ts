@@ -1,7 +1,6 @@
 /** Converts verdicts to the fields that all results share. */
 import { violationText } from '#app/plugins/property-strings.ts';
-import { NODE_THREW } from '#checks/fuzz/run.ts';
-import type { Verdict } from '#checks/properties.ts';
+import { NODE_THREW, type Verdict } from '#checks/properties.ts';
 import { play } from '#kernel/replay.ts';
 import { clockScheduler, scriptScheduler } from '#kernel/schedule.ts';
 import { CATEGORY, type Choice } from '#model/choice.ts';

@@ -1,5 +1,5 @@
 /** Passes the checkers' results to the pictures, so that no picture approves of a run that has violated a property. */
-import type { CheckedRun } from '#checks/goals/checked-run.ts';
+import type { CheckedRun } from '#checks/checked-run.ts';
 import { PROMISES, type Verdict } from '#checks/properties.ts';
 import type { Panel } from '#model/panels/panels.ts';
 import type { PropertyFailure } from '#model/view.ts';

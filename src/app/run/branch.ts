@@ -5,11 +5,7 @@
  */
 import { countWhile } from '#base/binary-search.ts';
 import { guardMemory } from '#base/memory-guard.ts';
-import { appendChecked } from '#checks/goals/checked-run.ts';
-import { initialCheckState, type CheckState } from '#checks/properties.ts';
-import { NO_HISTORY, type History } from '#checks/history.ts';
-import { NO_WRITES, written, type Writes } from '#checks/lost-writes.ts';
-import { initialMonitor, type Monitored } from '#checks/monitor.ts';
+import { appendChecked, firstColumns, type CheckedRun } from '#checks/checked-run.ts';
 import { NO_COSTS, addCosts, type Costs } from '#checks/tally.ts';
 import { initialWorld } from '#kernel/initial-world.ts';
 import { initialMoment } from '#kernel/kernel.ts';
@@ -24,34 +20,24 @@ import type { Origin } from '#app/share/origin.ts';
 
 export type BranchId = number;
 
-export interface Branch {
+export interface Branch extends CheckedRun {
   readonly id: BranchId;
   /** The text of the choice that created the branch. Empty for the first branch. */
   readonly name: string;
   /** The branch that this one forked from. They share all moments up to and including `seq`. */
   readonly parent: { readonly branch: BranchId; readonly seq: number } | null;
-  readonly plugin: ProtocolPlugin;
-  readonly scenario: Scenario;
   /** Present if the rest of the plan was cancelled. The rounds still tell the run as that scenario. */
   readonly wholePlan?: Scenario['plan'];
   /** Present if the run begins at a checkpoint of a measured run. */
   readonly origin?: Origin | undefined;
   /** The manual choices, in order. */
   readonly script: Scripted[];
-  readonly moments: Moment[];
-  readonly checkStates: CheckState[];
-  readonly histories: History[];
-  /** The state of the client history checker, or null if the history cannot be checked. */
-  readonly monitors: (Monitored | null)[];
-  /** The event that violated the consistency guarantee, or null if it still holds. */
-  readonly promises: (number | null)[];
-  /** Tracks acknowledged writes, to check that they are still stored. */
-  readonly writes: Writes[];
   readonly costs: Costs[];
 }
 
 export function firstBranch(general: ProtocolPlugin, scenario: Scenario, origin?: Origin): Branch {
   const plugin = pluginFor(general, scenario);
+  const first = initialMoment(origin?.world ?? initialWorld(plugin.protocol, scenario));
   return {
     id: 1,
     name: '',
@@ -60,13 +46,7 @@ export function firstBranch(general: ProtocolPlugin, scenario: Scenario, origin?
     scenario,
     origin,
     script: [],
-    moments: [initialMoment(origin?.world ?? initialWorld(plugin.protocol, scenario))],
-    checkStates: [origin?.checkState ?? initialCheckState(plugin, scenario)],
-    histories: [NO_HISTORY],
-    // A client history cannot be checked without its beginning.
-    monitors: [origin === undefined ? initialMonitor(plugin.spec, scenario) : null],
-    promises: [null],
-    writes: [NO_WRITES],
+    ...firstColumns({ plugin, scenario }, first, origin?.checkState),
     costs: [NO_COSTS],
   };
 }
@@ -86,17 +66,20 @@ export function forked(branch: Branch, id: BranchId, name: string, seq: number):
 
 /** Returns a copy of the branch that ends at `seq`. */
 export function cutAfter(branch: Branch, seq: number): Branch {
-  const end = seq + 1;
+  return { ...sliceBranch(branch, 0, seq + 1), script: branch.script.filter(([at]) => at < seq) };
+}
+
+/** Returns a copy of the branch whose columns have only the entries from `start` to before `end`. */
+export function sliceBranch(branch: Branch, start: number, end?: number): Branch {
   return {
     ...branch,
-    script: branch.script.filter(([at]) => at < seq),
-    moments: branch.moments.slice(0, end),
-    checkStates: branch.checkStates.slice(0, end),
-    histories: branch.histories.slice(0, end),
-    monitors: branch.monitors.slice(0, end),
-    promises: branch.promises.slice(0, end),
-    writes: branch.writes.slice(0, end),
-    costs: branch.costs.slice(0, end),
+    moments: branch.moments.slice(start, end),
+    checkStates: branch.checkStates.slice(start, end),
+    histories: branch.histories.slice(start, end),
+    writes: branch.writes.slice(start, end),
+    monitors: branch.monitors.slice(start, end),
+    promises: branch.promises.slice(start, end),
+    costs: branch.costs.slice(start, end),
   };
 }
 
@@ -106,12 +89,8 @@ export function cutAfter(branch: Branch, seq: number): Branch {
  */
 export function extend(branch: Branch, moment: Moment): boolean {
   guardMemory();
-  const { moments, writes, costs, plugin, scenario } = branch;
-  const last = moments.length - 1;
-  const was = moments[last]!.world;
   const violated = appendChecked(branch, moment);
-  writes.push(written(plugin.spec, scenario.servers, writes[last]!, moment, was));
-  costs.push(addCosts(costs[last]!, moment));
+  branch.costs.push(addCosts(branch.costs.at(-1)!, moment));
   return violated;
 }
 

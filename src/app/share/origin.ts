@@ -17,14 +17,12 @@ export interface Origin {
   readonly world: World;
   /** What the checkers knew at the checkpoint. Earlier failures are attributed to event 0. */
   readonly checkState: CheckState;
-  /** The properties that had had nothing to check. */
-  readonly untried: readonly string[];
   /** The duration of the measured run. */
   readonly duration: Millis;
 }
 
 /** `at` is the time of the checkpoint, which can be later than its last event. */
-export function createOrigin({ checkpoint, checkState, untried, duration }: Omit<Origin, 'world'>, at: Millis): Origin {
+export function createOrigin({ checkpoint, checkState, duration }: Omit<Origin, 'world'>, at: Millis): Origin {
   const atStart = <T extends { readonly seq: number }>(item: T): T => ({ ...item, seq: 0 });
   return {
     checkpoint,
@@ -34,11 +32,11 @@ export function createOrigin({ checkpoint, checkState, untried, duration }: Omit
       violated: checkState.violated.map(atStart),
       sighted: checkState.sighted.map(atStart),
       excused: checkState.excused.map((excused) => ({ ...excused, failure: atStart(excused.failure) })),
+      threw: checkState.threw && atStart(checkState.threw),
       broken: checkState.broken.map(atStart),
       duplicates: { ...checkState.duplicates, repeated: checkState.duplicates.repeated.map(atStart) },
       diskFaults: checkState.diskFaults.map(diskFaultAtStart),
     },
-    untried,
     duration,
   };
 }

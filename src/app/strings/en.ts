@@ -1,7 +1,6 @@
 import { capitalise, formatNumber } from '#base/english.ts';
 import type { AuditFailure } from '#checks/audit-requests.ts';
-import type { NODE_THREW } from '#checks/fuzz/run.ts';
-import type { PROMISES } from '#checks/properties.ts';
+import type { NODE_THREW, PROMISES } from '#checks/properties.ts';
 import type { Fallback } from '#hosts/nodes/open-host.ts';
 import { defineStrings } from '#model/language.ts';
 import type { Plain } from '#model/protocol.ts';

@@ -1,5 +1,5 @@
 /** Tests that a seed gives the same run in every worker, and that planted faults are found. */
-import { checkMoment, initialCheckState } from '#checks/properties.ts';
+import { checkMoment, initialCheckState, NODE_THREW } from '#checks/properties.ts';
 import { replay } from '#kernel/replay.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Trace } from '#model/trace.ts';
@@ -12,7 +12,7 @@ import { sweep } from '#testing/vitest/sweep.ts';
 import { expect, test } from 'vitest';
 import { sample } from '#testing/vitest/sample.ts';
 import { Fuzzer, isDueToRules, runOf, type FoundViolation } from './fuzzer.ts';
-import { Run, NODE_THREW, type Outcome, type RunOptions } from './run.ts';
+import { Run, type Outcome, type RunOptions } from './run.ts';
 import { withTornSteps } from './torn.ts';
 
 async function whole(

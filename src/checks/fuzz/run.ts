@@ -13,13 +13,11 @@ import {
   type CheckState,
   type Verdict,
 } from '#checks/properties.ts';
-import { propertiesWithoutCase } from '#checks/relevance.ts';
 import { initialWorld } from '#kernel/initial-world.ts';
 import { apply, initialMoment } from '#kernel/kernel.ts';
 import type { Next, Scheduler } from '#kernel/schedule.ts';
 import type { Audit, AuditObstacle } from '#model/audit.ts';
 import { pluginFor, type ProtocolPlugin } from '#model/plugin.ts';
-import type { Property } from '#model/property.ts';
 import type { RandomTest } from '#model/random-test.ts';
 import type { Millis } from '#model/protocol.ts';
 import type { Scenario, Scripted } from '#model/trace.ts';
@@ -40,8 +38,6 @@ export interface Outcome {
   /** The properties that failed without being guaranteed. */
   readonly unguaranteed: readonly Unguaranteed[];
 }
-
-export { NODE_THREW };
 
 export interface RunOptions {
   /**
@@ -79,8 +75,6 @@ export class Run {
   private beforeAudit: Outcome | null = null;
   private past: Past = NO_PAST;
   private verdicts: CheckState;
-  /** Properties that have not yet had anything to check in any run. */
-  private untried: readonly Property[];
   private world: World;
   private outcome: Outcome | null = null;
   /** How many timers have fired in a row without any time passing. */
@@ -113,10 +107,9 @@ export class Run {
         ? Clients.of(plugin, scenario)
         : null;
     this.fired = fired;
-    this.untried = plugin.properties.filter(({ kind, name }) => kind === 'always' && !fired.has(name));
     const asked =
       properties === undefined ? plugin.properties : plugin.properties.filter(({ name }) => properties.includes(name));
-    this.verdicts = initialCheckState({ ...plugin, properties: asked }, scenario);
+    this.verdicts = initialCheckState({ ...plugin, properties: asked }, scenario, ({ name }) => !fired.has(name));
     this.world = initialMoment(initialWorld(plugin.protocol, scenario)).world;
   }
 
@@ -213,17 +206,18 @@ export class Run {
     }
     const before = this.verdicts;
     this.verdicts = checkMoment(plugin, before, moment, world);
-    this.tried(moment, world, before);
+    // The audit ignores some properties, so its requests are not cases for them.
+    if (this.verdicts.untried !== before.untried && this.auditor === null)
+      for (const property of before.untried)
+        if (!this.verdicts.untried.includes(property)) this.fired.add(property.name);
     if (this.verdicts.violated !== before.violated) {
       const found = this.verdicts.violated.find(
         ({ property }, index) => index >= before.violated.length && this.counts(property),
       );
       if (found !== undefined) return this.ended(found);
     }
-    const threw = moment.node !== null && this.counts(NODE_THREW) ? moment.world.nodes[moment.node]?.error : undefined;
-    return threw == null
-      ? null
-      : this.ended({ property: NODE_THREW, seq: moment.world.seq, params: { node: moment.node, error: threw } });
+    const { threw } = this.verdicts;
+    return threw !== before.threw && this.counts(NODE_THREW) ? this.ended(threw) : null;
   }
 
   /** A node that keeps setting a timer for the same instant would use up the run's events, and no deadline would expire. */
@@ -241,15 +235,6 @@ export class Run {
   private counts(property: string): boolean {
     if (property === this.auditor?.ignoredProperty) return false;
     return this.properties === null || this.properties.has(property);
-  }
-
-  private tried(moment: Moment, was: World, before: CheckState): void {
-    // The audit ignores some properties, so its requests are not cases for them.
-    if (this.untried.length === 0 || this.auditor !== null) return;
-    const left = propertiesWithoutCase(this.untried, moment, was, this.verdicts, before);
-    if (left === this.untried) return;
-    for (const { name } of this.untried) if (!left.some((property) => property.name === name)) this.fired.add(name);
-    this.untried = left;
   }
 
   private note({ effects }: Moment): void {

@@ -12,7 +12,8 @@ import { resultText } from '#model/result.ts';
 import { parseStart, print } from '#model/text.ts';
 import { linkId, type NodeRecord } from '#model/world.ts';
 import { goalTest, textOf } from './goals.ts';
-import { actionKind, actionsBetween, type CheckedRun } from './checked-run.ts';
+import type { CheckedRun } from '#checks/checked-run.ts';
+import { actionKind, actionsBetween } from './actions.ts';
 import { goalError } from './syntax/errors.ts';
 import { compares, listedActions, type Condition, type ConditionKind } from './syntax/forms.ts';
 

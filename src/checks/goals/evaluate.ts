@@ -3,7 +3,7 @@ import { clockScheduler } from '#kernel/schedule.ts';
 import type { Goal } from '#model/story/guide.ts';
 import type { Millis } from '#model/protocol.ts';
 import { MEANINGS, type Holds } from './conditions.ts';
-import type { CheckedRun } from './checked-run.ts';
+import type { CheckedRun } from '#checks/checked-run.ts';
 import { parseGoal, type Formula } from './syntax/parse.ts';
 
 /** The first moment at or after `from` at which the goal holds, or null. Only events and actions after `from` count. */

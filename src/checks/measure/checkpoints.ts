@@ -87,12 +87,7 @@ export function* seeking(
   return run.checkpoint(at);
 }
 
-/** What a run that continues from the checkpoint needs besides its world. Events keep their numbers from the whole run. */
-export function openCheckpoint(
-  plugin: ProtocolPlugin,
-  scenario: Scenario,
-  checkpoint: Checkpoint,
-): { readonly checkState: CheckState; readonly untried: readonly string[] } {
-  const { state, untried } = checkpoint.checks as SavedChecks;
-  return { checkState: restoreCheckState(pluginFor(plugin, scenario), state), untried };
+/** The check state of a run that continues from the checkpoint. Events keep their numbers from the whole run. */
+export function openCheckpoint(plugin: ProtocolPlugin, scenario: Scenario, checkpoint: Checkpoint): CheckState {
+  return restoreCheckState(pluginFor(plugin, scenario), (checkpoint.checks as SavedChecks).state);
 }

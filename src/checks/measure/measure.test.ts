@@ -177,7 +177,7 @@ describe('checkpoints', () => {
       const checkpoint = structuredClone(checkpoints.before(at)!);
       const scheduler = clockSchedulerUntil(scenario, at + 999);
       let { world } = checkpoint;
-      let { checkState } = openCheckpoint(loadedServer, scenario, checkpoint);
+      let checkState = openCheckpoint(loadedServer, scenario, checkpoint);
       for (let next = scheduler(world); next !== null; next = scheduler(world)) {
         const moment = apply(loadedServer.protocol, scenario, world, next[1], next[0]);
         checkState = checkMoment(loadedServer, checkState, moment, world);
@@ -185,7 +185,7 @@ describe('checkpoints', () => {
       }
       const following = checkpoints.before(at + 1_000)!;
       expect(checksum(world)).toBe(checksum(following.world));
-      expect(checkState).toEqual(openCheckpoint(loadedServer, scenario, following).checkState);
+      expect(checkState).toEqual(openCheckpoint(loadedServer, scenario, following));
     }
   });
 

@@ -1,6 +1,6 @@
 /** Summarises events as buckets. It knows only what clients claim and what the plugin's gauges say. */
 import { fmix32 } from '#base/prng.ts';
-import type { CheckState } from '#checks/properties.ts';
+import { errorIn, type CheckState } from '#checks/properties.ts';
 import { clockReading } from '#kernel/clock.ts';
 import { namesSeveralNodes } from '#model/choice-nodes.ts';
 import { histogramOf } from '#model/load/histogram.ts';
@@ -23,7 +23,6 @@ import { NO_OUTAGES, type Outage, type OutageLog, type OutageWatch } from '#mode
 import type { Draft, Fact, Millis, NodeId } from '#model/protocol.ts';
 import type { Scenario } from '#model/trace.ts';
 import { wasPlanned, type Moment, type World } from '#model/world.ts';
-import { errorIn } from './checked-run.ts';
 
 const NO_MARKS: readonly Mark[] = [];
 

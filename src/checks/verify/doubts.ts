@@ -1,5 +1,5 @@
 /** Finds the parts of a valid scenario test that do not test what they appear to. */
-import { checkedRun } from '#checks/goals/checked-run.ts';
+import { checkedRun } from '#checks/checked-run.ts';
 import { reachedAt } from '#checks/goals/evaluate.ts';
 import { checkGoal } from '#checks/goals/syntax/names.ts';
 import { conditionsOf, parseGoal } from '#checks/goals/syntax/parse.ts';

@@ -2,7 +2,7 @@
 import { Run, type Outcome } from '#checks/fuzz/run.ts';
 import { Shrink } from '#checks/fuzz/shrink.ts';
 import { withTornSteps } from '#checks/fuzz/torn.ts';
-import { checkedRun } from '#checks/goals/checked-run.ts';
+import { checkedRun } from '#checks/checked-run.ts';
 import { reachedAt } from '#checks/goals/evaluate.ts';
 import { NODE_THREW, PROMISES, type Verdict } from '#checks/properties.ts';
 import { play } from '#kernel/replay.ts';

@@ -1,5 +1,5 @@
 /** The work of `verify.worker.ts`. It posts a pulse between calls into the user's code, which `verifier.ts` watches. */
-import { checkedRun } from '#checks/goals/checked-run.ts';
+import { checkedRun } from '#checks/checked-run.ts';
 import { verifyStrings } from '#checks/verify/strings/en.ts';
 import { defaultTests, verify, verifyState, type Runs } from '#checks/verify/verify.ts';
 import { play } from '#kernel/replay.ts';

@@ -7,8 +7,8 @@
 import { expect, test } from 'vitest';
 import { assemble, type ScenarioParts } from '#app/share/scenario.ts';
 import { AUDIT } from '#checks/audit-requests.ts';
-import { NODE_THREW, Run } from '#checks/fuzz/run.ts';
-import { PROMISES } from '#checks/properties.ts';
+import { Run } from '#checks/fuzz/run.ts';
+import { NODE_THREW, PROMISES } from '#checks/properties.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
 import { withUncorrected } from '#model/corrections.ts';
 import { openSaved } from '#testing/saved-runs/replayed.ts';

@@ -66,7 +66,7 @@ describe.each([
     const snapshot = sent.findLast((message) => (message as { readonly type: string }).type === snapshotType);
     expect(JSON.stringify(snapshot)).toContain('"store":{"k200":"v0","k199":"v1",');
     expect(lostWrites(writes.at(-1)!, SERVERS, world)).toEqual([]);
-    expect(monitors.at(-1)).toMatchObject({ returned: 200, wrong: null, lost: null });
+    expect(monitors.at(-1)).toMatchObject({ pending: [], wrong: null, lost: null });
   });
 
   test('the servers and the checkers keep about as much for a late write as for an early one', () => {

@@ -28,7 +28,8 @@ const PICTURES_PER_RUN = 6;
 
 export function playUntil(plugin: ProtocolPlugin, scenario: Scenario, until: Millis, mostEvents: number): Branch {
   const branch = firstBranch(plugin, scenario);
-  for (const moment of play(branch.plugin.protocol, scenario, clockSchedulerUntil(scenario, until), mostEvents))
+  const scheduler = clockSchedulerUntil(scenario, until);
+  for (const moment of play(branch.plugin.protocol, scenario, scheduler, mostEvents, branch.moments[0]!.world))
     if (moment.choice !== null) extend(branch, moment);
   return branch;
 }

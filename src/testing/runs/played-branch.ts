@@ -21,6 +21,7 @@ export function playedBranch(
     scenario,
     clockSchedulerUntil(scenario, until ?? preset.until),
     LIMITS.moments,
+    branch.moments[0]!.world,
   ))
     if (moment.world.seq > 0) extend(branch, moment);
   return branch;

@@ -2,7 +2,8 @@
 import { removeNodes } from '#app/play/start/other-nodes.ts';
 import { latestAt, upcoming, type Branch } from '#app/run/branch.ts';
 import { watchGoal } from '#checks/goals/evaluate.ts';
-import { actionsBetween, type CheckedRun } from '#checks/goals/checked-run.ts';
+import type { CheckedRun } from '#checks/checked-run.ts';
+import { actionsBetween } from '#checks/goals/actions.ts';
 import { obstaclesOf, type Obstacle } from '#checks/goals/obstacles.ts';
 import { parseGoal } from '#checks/goals/syntax/parse.ts';
 import { nodesOf } from '#model/choice-nodes.ts';

@@ -1,7 +1,7 @@
 /** Validates each field of an exercise form against its run. */
 import type { Branch } from '#app/run/branch.ts';
 import { reachedAt } from '#checks/goals/evaluate.ts';
-import { actionsBetween } from '#checks/goals/checked-run.ts';
+import { actionsBetween } from '#checks/goals/actions.ts';
 import { checkGoal } from '#checks/goals/syntax/names.ts';
 import type { Goal } from '#model/story/guide.ts';
 import { sentence, TextError, type Sentence } from '#model/sentence.ts';

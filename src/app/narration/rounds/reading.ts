@@ -2,7 +2,7 @@
  * The rounds of a run and of its branches, read on demand. A round is known to be over only from a later event, so this
  * looks ahead on a copy. The branch grows only to the end of a round, and a fault made there does not fork it.
  */
-import { extend, isAttached, type Branch } from '#app/run/branch.ts';
+import { extend, isAttached, sliceBranch, type Branch } from '#app/run/branch.ts';
 import { countWhile } from '#base/binary-search.ts';
 import { guardMemory } from '#base/memory-guard.ts';
 import { joinSentences } from '#base/prose.ts';
@@ -46,16 +46,7 @@ const copyOf = (position: Position): Position => ({ ...position, narrator: posit
 
 /** A copy of a branch's newest moment, which can be extended without changing the branch. */
 function tipOf(branch: Branch): Branch {
-  return {
-    ...branch,
-    moments: branch.moments.slice(-1),
-    checkStates: branch.checkStates.slice(-1),
-    histories: branch.histories.slice(-1),
-    monitors: branch.monitors.slice(-1),
-    promises: branch.promises.slice(-1),
-    writes: branch.writes.slice(-1),
-    costs: branch.costs.slice(-1),
-  };
+  return sliceBranch(branch, -1);
 }
 
 /** A search for further rounds, which began at `head`. */

@@ -27,7 +27,7 @@ export function replayToBranch(plugin: ProtocolPlugin, trace: Trace): Branch {
   const { scenario, script, length } = trace;
   const branch = { ...firstBranch(plugin, scenario), script: [...script] };
   const scheduler = scriptScheduler(script, clockScheduler(scenario));
-  for (const moment of play(branch.plugin.protocol, scenario, scheduler, length))
+  for (const moment of play(branch.plugin.protocol, scenario, scheduler, length, branch.moments[0]!.world))
     if (moment.choice !== null) extend(branch, moment);
   return branch;
 }

@@ -17,13 +17,13 @@ import { convergenceAt, eventsInside, involvedIn, orderAt, verdictAt } from './v
 
 test('without duplicate detection, the read that sees a repeated command is the first wrong operation', () => {
   const branch = scenarioBranch(raft, 'duplicate-request-broken', 300);
-  expect(verdictAt(branch, 288)).toMatchObject({ state: 'holds', returned: 2, wrong: null });
+  expect(verdictAt(branch, 288)).toMatchObject({ state: 'holds', hasResults: true, wrong: null });
   const verdict = verdictAt(branch, 300);
   expect(verdict).toEqual({
     state: 'wrong',
     unchecked: null,
     promise: 'linearizable',
-    returned: 3,
+    hasResults: true,
     wrong: { op: 'c1.3', client: 'c1', command: 'get x', result: 'aa', seq: 289, refused: false, instead: ['a'] },
     violated: 289,
   });
@@ -70,7 +70,7 @@ test('a client that reads a value it has already overwritten violates sequential
 
 test('runs with initial disks are checked only if the disks determine the initial state', () => {
   const run = scenarioBranch(twoPhase, 'presumed-abort', 30);
-  expect(verdictAt(run, 30)).toMatchObject({ state: 'holds', returned: 1 });
+  expect(verdictAt(run, 30)).toMatchObject({ state: 'holds', hasResults: true });
   expect(verdictAt(scenarioBranch(raft, 'figure-7', 30), 30)).toMatchObject({
     state: 'unjudged',
     unchecked: 'starting-disks',

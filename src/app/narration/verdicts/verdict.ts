@@ -6,12 +6,13 @@
 import { canonical } from '#base/fingerprint.ts';
 import { items } from '#base/sequence.ts';
 import { PROMISES } from '#checks/properties.ts';
-import { lostWrites, withObservedLosses } from '#checks/lost-writes.ts';
+import { checksAt } from '#checks/checked-run.ts';
+import { hasResults, lostWritesOf } from '#checks/run-checks.ts';
 import type { Monitored } from '#checks/monitor.ts';
 import type { Guarantee } from '#model/spec.ts';
 import type { Language } from '#model/language.ts';
 import type { NodeId, OpId, Plain } from '#model/protocol.ts';
-import type { Moment, World } from '#model/world.ts';
+import type { Moment } from '#model/world.ts';
 import { guaranteeOf, type Branch } from '#app/run/branch.ts';
 import { appStrings } from '#app/strings/en.ts';
 
@@ -43,8 +44,8 @@ export interface Verdict {
    * begins at a checkpoint, or there is no specification.
    */
   readonly unchecked: 'starting-disks' | 'checkpoint' | 'no-specification' | null;
-  /** The number of operations that have returned, excluding failed ones. */
-  readonly returned: number;
+  /** False until an operation has succeeded, because there is nothing to check before that. */
+  readonly hasResults: boolean;
   readonly wrong: WrongOperation | null;
   /** The event that violated the guarantee, or null. */
   readonly violated: number | null;
@@ -57,14 +58,14 @@ export function verdictAt(branch: Branch, seq: number): Verdict {
   if (monitor === null) {
     const unchecked =
       branch.plugin.spec === null ? 'no-specification' : branch.origin === undefined ? 'starting-disks' : 'checkpoint';
-    return { state: 'unjudged', unchecked, promise, returned: 0, wrong: null, violated };
+    return { state: 'unjudged', unchecked, promise, hasResults: false, wrong: null, violated };
   }
-  const { wrong, returned } = monitor;
+  const { wrong } = monitor;
   return {
     state: wrong === null ? stateOf(monitor) : 'wrong',
     unchecked: null,
     promise,
-    returned,
+    hasResults: hasResults(branch.plugin.spec, branch.histories[seq]!),
     wrong: wrong === null ? null : described(branch, wrong),
     violated,
   };
@@ -105,16 +106,9 @@ export function convergenceAt({ plugin, checkStates }: Branch, seq: number) {
   };
 }
 
-const lost = new WeakMap<World, readonly OpId[]>();
-
 /** Acknowledged writes that no read can ever return (see `lost-writes.ts`). */
-export function lostAt({ writes, moments, scenario, plugin, checkStates }: Branch, seq: number): readonly OpId[] {
-  const { world } = moments[seq]!;
-  const known =
-    lost.get(world) ??
-    withObservedLosses(lostWrites(writes[seq]!, scenario.servers, world), plugin, checkStates[seq]!.observed);
-  lost.set(world, known);
-  return known;
+export function lostAt(branch: Branch, seq: number): readonly OpId[] {
+  return lostWritesOf(branch, checksAt(branch, seq), branch.moments[seq]!.world);
 }
 
 const involved = new WeakMap<object, readonly OpId[]>();

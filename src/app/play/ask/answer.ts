@@ -60,7 +60,7 @@ const extraEventsFor = (rounds: number): number =>
 export function branchToAsk(plugin: ProtocolPlugin, { scenario, script, length }: Trace): Branch {
   const branch = { ...firstBranch(plugin, scenario), script: script.filter(([seq]) => seq < length) };
   const scheduler = scriptScheduler(branch.script, clockScheduler(scenario));
-  for (const moment of play(branch.plugin.protocol, scenario, scheduler, Infinity)) {
+  for (const moment of play(branch.plugin.protocol, scenario, scheduler, Infinity, branch.moments[0]!.world)) {
     if (moment.choice !== null) extend(branch, moment);
     if (moment.world.seq >= length && !Object.values(moment.world.nodes).some(hasNeverRun)) break;
   }

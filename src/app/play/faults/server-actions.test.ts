@@ -12,7 +12,7 @@ import { signature } from '#app/share/signature.ts';
 import { explain } from '#app/share/strings/strings.ts';
 import { tellRun } from '#app/narration/rounds/tell-run.ts';
 import { items } from '#base/sequence.ts';
-import { actionKind, actionsBetween } from '#checks/goals/checked-run.ts';
+import { actionKind, actionsBetween } from '#checks/goals/actions.ts';
 import { historyOf } from '#checks/histories/run.ts';
 import { apply } from '#kernel/kernel.ts';
 import { isolate } from '#kernel/partitions.ts';

@@ -125,11 +125,10 @@ class Session {
     const record = new RunRecord(this.branch.plugin, this.branch.scenario);
     record.addAll(this.branch.moments);
     const { violated, lostWrites, undecided } = record.verdicts();
-    expect({ violated, lostWrites, undecided, threw: record.threw }).toEqual({
+    expect({ violated, lostWrites, undecided }).toEqual({
       violated: [],
       lostWrites: [],
       undecided: null,
-      threw: null,
     });
   }
 }

@@ -12,29 +12,32 @@ const CONFIGURATIONS = 4_000;
 
 /** True if the latest moment may have violated the guarantee and has not been checked yet. */
 export function needsCheck(branch: Branch): boolean {
-  const { moments, histories, monitors, promises } = branch;
+  const { moments, histories, monitors } = branch;
   const last = moments.length - 1;
   const monitor = monitors[last];
   if (
     monitor == null ||
     (monitor.wrong === null && monitor.lost === null) ||
-    promises[last] !== null ||
+    typeof monitor.notSequential === 'number' ||
     histories[last] === histories[last - 1]
   )
     return false;
   return (
     histories[last]!.operations.length <= MOST_OPERATIONS &&
-    brokenAssumption(branch.checkStates[last]!, PROMISES.sequential, last) === null &&
     moments[last]!.effects.some(({ type }) => type === 'reply') &&
     guaranteeOf(branch) === 'sequential'
   );
 }
 
-/** Checks the latest moment. If it violates the guarantee, records that and returns true. */
+/** Checks the latest moment and records the result. Returns true if it violates the guarantee. */
 export async function checkGuarantee(branch: Branch): Promise<boolean> {
   const { sequentialAt } = await import('./sequential.ts');
   const last = branch.moments.length - 1;
-  if (sequentialAt(branch, last, CONFIGURATIONS) !== false) return false;
+  const verdict = sequentialAt(branch, last, CONFIGURATIONS);
+  const notSequential = verdict === 'unknown' ? verdict : verdict ? null : last;
+  branch.monitors[last] = { ...branch.monitors[last]!, notSequential };
+  if (verdict !== false || brokenAssumption(branch.checkStates[last]!, PROMISES.sequential, last) !== null)
+    return false;
   branch.promises[last] = last;
   return true;
 }

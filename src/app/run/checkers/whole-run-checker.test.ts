@@ -58,12 +58,10 @@ test('when the incremental checker gives up, the whole run is checked and gets a
   whole.follow(branch);
   await eventually(() => expect(told).toHaveBeenCalledOnce());
   whole.stop();
-  const { state, returned, violated } = verdictAt(branch, 900);
-  expect({ state, violated }).toEqual({ state: 'holds', violated: null });
+  expect(verdictAt(branch, 900)).toMatchObject({ state: 'holds', hasResults: true, violated: null });
   const answered = branch.moments.flatMap(({ effects }) =>
     effects.flatMap((effect) => (effect.type === 'reply' && effect.outcome === 'ok' ? [effect.op] : [])),
   );
-  expect(returned).toBeGreaterThanOrEqual(answered.length - 5);
   // The order includes every completed operation except workloads, and earlier orders exclude operations called later.
   expect(orderAt(branch, 900)).toEqual(expect.arrayContaining(answered.filter((op) => !op.endsWith('.0'))));
   const early = orderAt(branch, lost! + 1);

@@ -3,10 +3,16 @@
  * and records the result in the same columns. Loaded on demand.
  */
 import type { Monitored } from '#checks/monitor.ts';
-import { brokenAssumption, PROMISES } from '#checks/properties.ts';
-import { clientHistory, checkRunInSlices, type ClientHistory, type RunCheckResult } from '#checks/whole-run.ts';
+import { isViolation } from '#checks/checked-run.ts';
+import {
+  clientHistory,
+  checkRunInSlices,
+  wrongOperationIn,
+  type ClientHistory,
+  type RunCheckResult,
+} from '#checks/whole-run.ts';
 import { checkInWorker } from '#hosts/run-checker/run-checker.ts';
-import { guaranteeOf, type Branch } from '#app/run/branch.ts';
+import type { Branch } from '#app/run/branch.ts';
 
 /** The search budget. Using all of it takes a few seconds at most. */
 const CONFIGURATIONS = 1_000_000;
@@ -69,16 +75,9 @@ function writeDown(branch: Branch, length: number, history: ClientHistory, check
   const { monitors, promises, moments } = branch;
   const lost = monitors[length - 1]!.lost!;
   if (checkResult.verdict === false) {
-    const { op, event, states } = checkResult;
-    const asked = history.events.find(({ process }) => process === op)!;
-    const result = history.events[event]!.value;
-    const seq = history.seqs[event]!;
-    const wrong = { op, seq, command: asked.value, result, refused: false, states };
-    const from = Math.max(seq, lost);
-    const keys = branch.plugin.spec?.touches?.(asked.value);
-    const isGuaranteed =
-      guaranteeOf(branch) === 'linearizable' &&
-      brokenAssumption(branch.checkStates[seq]!, PROMISES.linearizable, seq, keys) === null;
+    const wrong = wrongOperationIn(history, checkResult);
+    const from = Math.max(wrong.seq, lost);
+    const isGuaranteed = isViolation(branch, branch.checkStates[wrong.seq]!, wrong);
     for (let at = from; at < moments.length; at++) {
       monitors[at] = { ...monitors[at]!, wrong };
       if (isGuaranteed) promises[at] ??= from;
@@ -86,17 +85,12 @@ function writeDown(branch: Branch, length: number, history: ClientHistory, check
     return;
   }
   const whole = checkResult.verdict === true ? orderOf(checkResult.order, history) : 'unknown';
-  const returns = returnsOf(history);
   let known: Monitored = monitors[lost]!;
-  let returned = returns.filter((seq) => seq < lost).length;
   // Moments added since then stay unchecked from the next response onwards.
   for (let at = lost; at < moments.length; at++) {
     const answered = moments[at]!.effects.some(({ type }) => type === 'reply');
     if (at >= length && answered && whole !== 'unknown') break;
-    if (at === lost || answered) {
-      while (returns[returned] === at) returned += 1;
-      known = { ...monitors[at]!, returned, whole };
-    }
+    if (at === lost || answered) known = { ...monitors[at]!, whole };
     monitors[at] = known;
   }
 }
@@ -107,9 +101,4 @@ function orderOf(
 ): Exclude<Monitored['whole'], 'unknown' | null> {
   const called = new Map(events.flatMap(({ process, type }, at) => (type === 'invoke' ? [[process, seqs[at]!]] : [])));
   return order.map((op) => [op, called.get(op)!]);
-}
-
-/** Returns the events at which operations returned, excluding failed operations. */
-function returnsOf({ events, seqs }: ClientHistory): readonly number[] {
-  return seqs.filter((_, at) => events[at]!.type === 'ok' || events[at]!.type === 'info');
 }

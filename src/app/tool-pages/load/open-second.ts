@@ -29,11 +29,8 @@ async function findOrigin(lab: Lab, plugin: ProtocolPlugin, { scenario, duration
   const second = await lab.fetched('', findSecond(plugin, scenario, time));
   if (typeof second === 'string') report(lab, loadTestStrings[lab.store.getState().language].secondFailed, second);
   if (second === null || typeof second === 'string') return null;
-  const { checkState, untried } = openCheckpoint(plugin, scenario, second.checkpoint);
-  const origin = createOrigin(
-    { checkpoint: second.checkpoint.world, checkState, untried, duration },
-    second.checkpoint.at,
-  );
+  const checkState = openCheckpoint(plugin, scenario, second.checkpoint);
+  const origin = createOrigin({ checkpoint: second.checkpoint.world, checkState, duration }, second.checkpoint.at);
   return { origin, position: second.position, events: Math.min(second.events, LIMITS.moments) };
 }
 

@@ -74,22 +74,22 @@ export const trace = defineCommand({
     const differed = loadError?.kind === 'differs' || loadError?.kind === 'ended-early';
     if (loadError !== null && !differed) throw badInputOf(loadError);
     const run = runOf(plugin, scenario, moments, LANGUAGE);
+    const { states, violated } = verdictsOf(plugin, scenario, moments);
     let lines: Iterable<string>;
     if (name === 'svg') lines = await drawSvg(context, replayToBranch(plugin, replayed), flags.rounds);
     else if (name === 'mermaid') lines = await drawMermaid(run, replayToBranch(plugin, replayed), flags.rounds);
     else lines = (await formatNamed(source, name))!(run);
     if (flags.json !== true) {
       for (const line of lines) context.write(`${line}\n`);
-      if (name === 'text') printOutcome(context, run, verdictsOf(plugin, scenario, moments).states);
+      if (name === 'text') printOutcome(context, run, states);
     } else if (flags.format === undefined || name === 'ndjson') {
-      const { states } = verdictsOf(plugin, scenario, moments);
       writeJsonList(context, { protocol: shortName(scenario.protocol), ...states }, 'events', eventObjects(run));
     } else {
       writeJson(context, { protocol: shortName(scenario.protocol), format: name, text: [...lines].join('\n') });
     }
     for (const lack of lacksOf(name, run)) context.warn(lack);
     if (loadError !== null) context.warn(explain(loadError, LANGUAGE));
-    return differed || run.events.some(({ violated }) => violated.length > 0) ? EXIT.broken : EXIT.ok;
+    return differed || violated.length > 0 ? EXIT.broken : EXIT.ok;
   },
 });
 

@@ -17,14 +17,19 @@ import type { ServerDurable } from './state.ts';
 const ONE_COPY = { copies: 1, readQuorum: 1, writeQuorum: 1 };
 
 function run(plan: string, parts: ScenarioParts = {}, ...uncorrected: string[]) {
-  const { record } = planOutcome(plugin, plan, { clients: 2, network: { latency: '10ms' }, ...parts, uncorrected });
+  const { record, error } = planOutcome(plugin, plan, {
+    clients: 2,
+    network: { latency: '10ms' },
+    ...parts,
+    uncorrected,
+  });
   const { operations } = record.report();
   const diskOf = (id: string) => record.world.nodes[id]!.durable as ServerDurable | null;
   return {
     outcomes: operations.map(({ outcome }) => outcome),
     result: operations.at(-1)?.result,
     violated: record.verdicts().violated.map(({ property }) => property),
-    error: record.threw?.params['error'],
+    error,
     members: membersWith(diskOf('n2')?.ring ?? {}, 'joining', 'normal', 'leaving').join(' '),
     valuesOn: (id: string) => [answerOf(valueAt(diskOf(id)?.store, 'x')?.item ?? null) ?? []].flat().join(' '),
     hintsFor: Object.keys(record.world.nodes).flatMap((id) => Object.keys(diskOf(id)?.hints ?? {})),

@@ -75,7 +75,8 @@ test('the command line, a measured run and an opened second give the same verdic
   expect(lostWrites).toHaveLength(measured.wrongAnswers!.byProperty['AcknowledgedWritesSurvive']!);
 
   const checkpoint = structuredClone(runToEnd(seeking(plugin, scenario, 1_000)));
-  const opened = { checkpoint: checkpoint.world, duration: 2_000, ...openCheckpoint(plugin, scenario, checkpoint) };
+  const checkState = openCheckpoint(plugin, scenario, checkpoint);
+  const opened = { checkpoint: checkpoint.world, duration: 2_000, checkState };
   const branch = firstBranch(plugin, scenario, createOrigin(opened, checkpoint.at));
   const next = clockSchedulerUntil(scenario, 1_999);
   for (let { world } = branch.moments[0]!, step = next(world); step !== null; step = next(world)) {

@@ -10,11 +10,11 @@ import type { ServerState } from './state.ts';
 const CLIENTS = ['c1', 'c2', 'c3', 'c4', 'c5'];
 
 function run(plan: string, parts: ScenarioParts, ...uncorrected: string[]) {
-  const { record } = planOutcome(zab, plan, { servers: servers(3), ...parts, uncorrected });
+  const { record, error } = planOutcome(zab, plan, { servers: servers(3), ...parts, uncorrected });
   return {
     last: record.report().operations.at(-1)!,
     violated: record.verdicts().violated,
-    error: record.threw?.params['error'],
+    error,
     stateOf: (id: string) => record.world.nodes[id]!.state as ServerState,
   };
 }

@@ -43,7 +43,7 @@ export function Verdict({ now: { branch, cursor }, explain = (text) => text }: P
     );
   if (verdict.state === 'asking' || verdict.state === 'lost')
     return <span>{explain(verdict.state === 'asking' ? strings.asking : strings.unknown)}</span>;
-  return verdict.state === 'holds' && verdict.returned > 0 ? (
+  return verdict.state === 'holds' && verdict.hasResults ? (
     <span className={styles.holds}>{explain(strings.linearizable)}</span>
   ) : null;
 }

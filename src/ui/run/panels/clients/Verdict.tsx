@@ -29,7 +29,7 @@ export function Verdict() {
   );
   const shows = useTimeline(({ order }) => order);
   const bad = verdict.violated !== null;
-  const isEmpty = verdict.state === 'holds' && verdict.returned === 0;
+  const isEmpty = verdict.state === 'holds' && !verdict.hasResults;
   const shown = isEmpty ? 'unjudged' : verdict.state;
   // For attached programs, the workload's properties check the client history.
   if (verdict.state === 'unjudged' && branch.plugin.protocol.attached !== undefined) return null;

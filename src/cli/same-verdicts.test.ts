@@ -1,0 +1,133 @@
+/** Playing a run, opening its link, `run`, `replay` and the library give every property the same state. */
+import { describe, expect, test } from 'vitest';
+import { resultsAt } from '#app/narration/verdicts/outcome-at.ts';
+import type { Branch } from '#app/run/branch.ts';
+import { replayInSlices } from '#app/run/replay-in-slices.ts';
+import { hashOfText } from '#base/prng.ts';
+import { playRun, replayRun, savedRun, scenarioOf } from '#library/run.ts';
+import type { PropertyStates } from '#library/types.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
+import type { Input, Millis } from '#model/protocol.ts';
+import { printPlan } from '#model/text.ts';
+import { plugins } from '#protocols/index.ts';
+import { commandLine } from '#testing/command-line/command-line.ts';
+import { withRandomFault } from '#testing/checkers/fault-replays.ts';
+import { idleLab } from '#testing/app/idle-lab.ts';
+import { withBug } from '#testing/checkers/planted-bug.ts';
+import { sample } from '#testing/vitest/sample.ts';
+
+interface Case {
+  readonly scenario?: string;
+  readonly plan?: string;
+  readonly until: Millis;
+}
+
+type States = PropertyStates['properties'];
+
+const MAX_EVENTS = 1_500;
+
+const subjects = await Promise.all(
+  plugins.filter(({ unlisted }) => !unlisted).map(async ({ name, load }) => [name, await load()] as const),
+);
+const pluginOf = (subject: string): ProtocolPlugin => subjects.find(([name]) => name === subject)![1];
+
+function statesAtEnd(branch: Branch): States {
+  return Object.fromEntries(resultsAt(branch, branch.moments.length - 1).map(({ name, state }) => [name, state]));
+}
+
+/** Runs the case in all five ways, checks that they agree, and returns the states and whether a node threw. */
+async function agreedStates(plugin: ProtocolPlugin, options: Case): Promise<{ states: States; hasThrown: boolean }> {
+  const { name } = plugin.protocol;
+  const sources = [{ name, load: () => Promise.resolve(plugin) }];
+  const library = playRun(plugin, { ...options, events: MAX_EVENTS });
+  const { until, ...setup } = options;
+  const flags = { ...setup, ...(library.trace.length < MAX_EVENTS ? { until: `${until}ms` } : { events: MAX_EVENTS }) };
+  const words = Object.entries(flags).flatMap(([flag, value]) => [`--${flag}`, String(value)]);
+  const run = await commandLine(['run', name, ...words, '--json'], { plugins: sources });
+  expect(run.out, run.err).not.toBe('');
+  const { link, properties } = JSON.parse(run.out) as PropertyStates & { link: string };
+  const replay = await commandLine(['replay', link, '--json'], { plugins: sources });
+
+  const saved = await savedRun(sources, link);
+  const opened = await replayInSlices(plugin, saved.shared, () => {});
+  const lab = await idleLab(plugin, saved.shared.trace.scenario);
+  while (lab.run.trace().length < saved.shared.trace.length) await lab.run.step();
+  const played = lab.run.store.getState().branch;
+  lab.dispose();
+
+  const states = statesAtEnd(played);
+  expect(statesAtEnd(opened.branch), 'the opened link').toEqual(states);
+  expect(properties, 'run').toEqual(states);
+  expect((JSON.parse(replay.out) as PropertyStates).properties, 'replay').toEqual(states);
+  expect(library.properties, 'run()').toEqual(states);
+  expect(replayRun(saved).properties, 'replay()').toEqual(states);
+  const code = Object.values(states).includes('violated') ? 1 : 0;
+  expect([run.code, replay.code, Number(!library.ok)], 'the exit codes').toEqual([code, code, code]);
+  const hasThrown = played.moments.some(({ world }) => Object.values(world.nodes).some(({ error }) => error !== null));
+  return { states, hasThrown };
+}
+
+function throwingAt(plugin: ProtocolPlugin, isHit: (input: Input<unknown>) => boolean): ProtocolPlugin {
+  return withBug(plugin, (step, _before, input) => {
+    if (isHit(input)) throw new Error('planted');
+    return step;
+  });
+}
+
+describe('the right state', { tags: 'slow' }, () => {
+  const put = '500ms request c1 put x 1';
+
+  test.each<readonly [name: string, subject: string, options: Case, states: States]>([
+    ['no operation has returned', 'raft', { plan: put, until: 500 }, { linearizability: 'not-checked' }],
+    ['an operation has returned', 'raft', { plan: put, until: 1_000 }, { linearizability: 'holds' }],
+    [
+      'the only operation has timed out',
+      'raft',
+      { plan: `400ms isolate c1; ${put}`, until: 20_000 },
+      { linearizability: 'not-checked' },
+    ],
+    [
+      'no log has changed since the start',
+      'raft',
+      { scenario: 'pre-vote-standoff', until: 100 },
+      { LogMatching: 'not-checked' },
+    ],
+    ['no ring has changed', 'ring', { scenario: 'clockwise-write', until: 1_000 }, { RingForward: 'not-checked' }],
+  ])('%s', async (_name, subject, options, states) => {
+    expect((await agreedStates(pluginOf(subject), options)).states).toMatchObject(states);
+  });
+
+  test('an exception still counts after its server has restarted', async () => {
+    const plugin = throwingAt(pluginOf('raft'), (input) => JSON.stringify(input).includes('"ClientRequest"'));
+    const plan = '500ms request c1>n1 put x 1; 550ms crash c1; 600ms restart n1';
+    expect((await agreedStates(plugin, { plan, until: 1_000 })).states).toMatchObject({ 'no-error': 'violated' });
+  });
+});
+
+describe.each(subjects)('%s', { tags: 'slow' }, (subject, plugin) => {
+  const presets = (list: string, oneIn: number) => sample(`${list} of ${subject}`, plugin.scenarios, { oneIn });
+
+  /** A scenario with two further faults, and a restart of each server that is still down near the end. */
+  function withFaults(id: string, seed: number): Case {
+    const { scenario, until } = scenarioOf(plugin, { scenario: id });
+    const faulty = withRandomFault(withRandomFault({ scenario, until }, until, seed), until, seed + 1).scenario;
+    const late = Math.max(Math.floor(until * 0.9), faulty.plan.at(-1)![0]);
+    const restarts = scenario.servers.map((server) => `${late}ms restart ${server}`);
+    return { scenario: id, plan: [printPlan(faulty.plan), ...restarts].join('\n'), until };
+  }
+
+  test.each(presets('plain runs', 12))('$id', async ({ id, until }) => {
+    expect((await agreedStates(plugin, { scenario: id, until })).states).not.toHaveProperty('no-error');
+  });
+
+  test.each(presets('runs with faults', 12))('$id with random faults', async ({ id }) => {
+    const { states, hasThrown } = await agreedStates(plugin, withFaults(id, hashOfText(id)));
+    expect('no-error' in states).toBe(hasThrown);
+  });
+
+  test.each(presets('runs with exceptions', 20))('$id with random faults and exceptions', async ({ id }) => {
+    const throwing = throwingAt(plugin, (input) => hashOfText(id + JSON.stringify(input)) % 30 === 0);
+    const { states, hasThrown } = await agreedStates(throwing, withFaults(id, hashOfText(id) + 2));
+    expect('no-error' in states).toBe(hasThrown);
+  });
+});
