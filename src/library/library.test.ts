@@ -44,7 +44,7 @@ test('run checks the client history against the guaranteed model and for lineari
   expect(stale.properties['sequential-consistency']).toBe('holds');
   const skewed = run('ring', { scenario: 'clock-skew' });
   expect(skewed).toMatchObject({ ok: true, linearizable: false, lostWrites: ['c2.2'] });
-  expect(skewed.properties).toMatchObject({ TreesEqual: 'holds' });
+  expect(skewed.properties).toMatchObject({ TreesEqual: 'not-applicable' });
   expect(run('raft', { scenario: 'figure-7' })).toMatchObject({ linearizable: 'unknown', undecided: 'starting-disks' });
 });
 
