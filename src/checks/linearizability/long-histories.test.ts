@@ -3,6 +3,9 @@ import { checkText } from '#testing/histories/histories.ts';
 import { readHistory } from '#checks/histories/read.ts';
 import { check } from './check.ts';
 import { modelNamed } from './models/models.ts';
+import { ObjectOperations } from './serial.ts';
+import { NumberSets } from './sets.ts';
+import { checkConsistency } from './weaker.ts';
 
 const times = (count: number, line: (index: number) => string): string =>
   Array.from({ length: count }, (_, index) => line(index)).join('');
@@ -56,8 +59,39 @@ test('writes that timed out and were never read do not multiply the search', () 
   expect(steps).toBeLessThan(6_000);
 });
 
-test('such writes still explain a result that does not name their value', () => {
+test('writes that timed out and were read are not considered again at every later step', { tags: 'slow' }, () => {
+  const round = (i: number): string =>
+    lostWrite(i + 1, 1_000 + i) + done('read', 'nil', 1_000 + i) + times(20, () => done('write', i));
+  const { events } = readHistory(times(100, round) + done('read', 'nil', 0));
+  const has = vi.spyOn(NumberSets.prototype, 'has');
+  onTestFinished(() => has.mockRestore());
+  const { verdict, firstBad, steps } = check(events, modelNamed('register')!);
+  expect([verdict, firstBad]).toEqual([false, { operation: 2_200, states: [99] }]);
+  expect(has.mock.calls.length / steps).toBeLessThan(15);
+});
+
+test('unread writes that timed out still explain a result that does not name their value', () => {
   const mismatch = done('write', 1) + '0 :invoke :cas [1 2]\n0 :fail :cas [1 2]\n';
   const text = lostWrite(1, 8) + lostWrite(2, 9) + mismatch + mismatch + done('write', 1) + done('read', 'nil', 1);
   expect(checkText(text, { model: 'cas-register-strict' }).summary).toBe('cas-register-strict true');
+});
+
+test('a long linearizable history is sequentially consistent without a search across its keys', () => {
+  const event = (process: number, type: string, f: string, key: number, value: number | null): string =>
+    `${JSON.stringify({ process, type, f, key, value })}\n`;
+  // The read returns first, so the order of the returns does not work.
+  const overlap = (key: number): string =>
+    event(0, 'invoke', 'write', key, 1) +
+    event(1, 'invoke', 'read', key, null) +
+    event(1, 'ok', 'read', key, 1) +
+    event(0, 'ok', 'write', key, 1);
+  const orderly = vi.spyOn(ObjectOperations.prototype, 'orderly');
+  onTestFinished(() => orderly.mockRestore());
+  const verdictOf = (text: string) => checkConsistency(readHistory(text).events, modelNamed('register')!, 'sequential');
+  expect(verdictOf(times(150, overlap))).toBe(true);
+  expect(orderly).not.toHaveBeenCalled();
+  const lateRead = (value: number | null): string =>
+    event(2, 'invoke', 'read', 0, null) + event(2, 'ok', 'read', 0, value);
+  expect(verdictOf(times(150, overlap) + lateRead(null))).toBe(true);
+  expect(verdictOf(times(150, overlap) + lateRead(1) + lateRead(null))).toBe(false);
 });

@@ -36,13 +36,19 @@ interface Configuration {
   readonly undone: number;
 }
 
-/** The operations that may be placed at a rank, which are those called before that return. */
+/** The determinate operations that may be placed at a rank, which are those called before that return. */
 interface Candidates {
   readonly operations: readonly number[];
   /** For each, the index in this list of an interchangeable operation that must go first, or -1. */
   readonly after: readonly number[];
   /** The indices of the reads in this list. */
   readonly readers: readonly number[];
+}
+
+/** The indeterminate operations that can follow a set of placed ones, among the first `scanned`. */
+interface Unplaced {
+  readonly operations: number[];
+  scanned: number;
 }
 
 /** The maximum number of states to show. */
@@ -67,6 +73,9 @@ export class Search {
   /** For each rank, the earliest call of the operations that return at or after it. */
   private readonly firstCalls: readonly number[];
   private readonly optional: readonly number[];
+  /** For each indeterminate operation, the slot of the interchangeable one that must go first, or -1. */
+  private readonly optionalAfter: readonly number[];
+  private readonly unplaced: Unplaced[] = [];
   private readonly reads: readonly boolean[];
   private readonly lostBetween: ReturnType<NonNullable<Model['lost']>> | undefined;
   private readonly losses = new Map<number, readonly LostCalls[]>();
@@ -111,6 +120,7 @@ export class Search {
     this.optional = places.filter(
       (place) => operations[place]!.return === null && !this.reads[place]! && needless?.has(place) !== true,
     );
+    this.optionalAfter = this.predecessors(this.optional);
     const ranks = operations.map(() => -1);
     for (const [rank, place] of this.returns.entries()) ranks[place] = rank;
     this.ranks = ranks;
@@ -149,7 +159,7 @@ export class Search {
 
   /** An estimate of the memory that the search holds, in bytes. */
   get bytes(): number {
-    return this.machine.bytes + 16 * this.listed + this.early.bytes + this.spare.bytes;
+    return this.machine.bytes + 16 * this.listed + 100 * this.unplaced.length + this.early.bytes + this.spare.bytes;
   }
 
   /** The order that was found, as indices of operations. */
@@ -172,12 +182,11 @@ export class Search {
    * last one pushed is visited first: the returning operation, followed by those that enable it.
    */
   private expand(from: Configuration): void {
-    const { operations, after } = this.candidatesAt(from.rank);
+    const operations = this.placeable(from);
     const returning = this.returns[from.rank];
     for (const helpful of [false, true]) {
       for (let i = operations.length - 1; i >= 0; i--) {
         const place = operations[i]!;
-        if (this.placed(from, place) || (after[i]! >= 0 && !this.placed(from, operations[after[i]!]!))) continue;
         if (this.guide !== null && this.ranks[place] === -1 && !this.approachesRead(from, place)) continue;
         const kind = this.machine.kinds[place]!;
         for (const state of this.machine.step(from.state, kind)) {
@@ -191,6 +200,34 @@ export class Search {
         }
       }
     }
+  }
+
+  /** The returning operation, then the pending ones by return time, then the indeterminate ones. */
+  private placeable(from: Configuration): readonly number[] {
+    const { operations, after } = this.candidatesAt(from.rank);
+    const next = operations.filter(
+      (place, i) => !this.placed(from, place) && (after[i]! < 0 || this.placed(from, operations[after[i]!]!)),
+    );
+    const until = this.callsUntil(from.rank);
+    for (const place of this.unplacedBefore(until, from.spare)) {
+      if (this.operations[place]!.call >= until) break;
+      next.push(place);
+    }
+    return next;
+  }
+
+  /** Most indeterminate operations of a long history were placed long ago, so each set of them is scanned only once. */
+  private unplacedBefore(until: number, spare: number): readonly number[] {
+    const unplaced = (this.unplaced[spare] ??= { operations: [], scanned: 0 });
+    for (; unplaced.scanned < this.optional.length; unplaced.scanned++) {
+      const slot = unplaced.scanned;
+      const [place, after] = [this.optional[slot]!, this.optionalAfter[slot]!];
+      if (this.operations[place]!.call >= until) break;
+      if (this.spare.has(spare, slot) || (after >= 0 && !this.spare.has(spare, after))) continue;
+      unplaced.operations.push(place);
+      this.listed += 1;
+    }
+    return unplaced.operations;
   }
 
   /** True if the update brings the state closer to the result of a pending read. */
@@ -310,22 +347,22 @@ export class Search {
     return (this.candidates[rank] ??= this.candidatesOf(rank));
   }
 
-  /** The returning operation, then the pending ones by return time, then the indeterminate ones. */
   private candidatesOf(rank: number): Candidates {
-    const {
-      operations: all,
-      machine: { kinds },
-    } = this;
-    const until = this.callsUntil(rank);
-    const operations = [...this.openAt(rank, until), ...this.optional.filter((place) => all[place]!.call < until)];
+    const operations = this.openAt(rank, this.callsUntil(rank));
     this.listed += operations.length;
+    const readers = operations.flatMap((place, i) => (this.reads[place]! ? [i] : []));
+    return { operations, after: this.predecessors(operations), readers };
+  }
+
+  /** For each operation, the index of the previous interchangeable one in the list, or -1. */
+  private predecessors(operations: readonly number[]): readonly number[] {
     const last = new Map<number, number>();
-    const after = operations.map((place, i) => {
-      const first = last.get(kinds[place]!) ?? -1;
-      last.set(kinds[place]!, i);
-      return first;
+    return operations.map((place, i) => {
+      const kind = this.machine.kinds[place]!;
+      const previous = last.get(kind) ?? -1;
+      last.set(kind, i);
+      return previous;
     });
-    return { operations, after, readers: operations.flatMap((place, i) => (this.reads[place]! ? [i] : [])) };
   }
 
   /** The position of the next return to pass. Operations called before it may be placed. */

@@ -11,13 +11,16 @@ import { groupBy } from '#base/maps.ts';
 import { runToEnd } from '#base/run-to-end.ts';
 import type { HistoryEvent } from '#checks/histories/event.ts';
 import { checking, DEFAULT_CONFIGURATIONS, type CheckOptions } from './check.ts';
-import { directChecker, SMALL_HISTORY } from './direct.ts';
+import { SMALL_HISTORY } from './direct.ts';
 import type { Consistency, HistoryVerdict } from './result.ts';
 import type { Model } from './model.ts';
 import { operationsFor, type Operation } from './pairing.ts';
 import type { Work } from './part.ts';
 import { partitions } from './partitions.ts';
 import { ObjectOperations, type SearchBudget } from './serial.ts';
+
+/** The search for a linearization gets this many configurations per operation. */
+const LINEARIZABLE_STEPS = 10;
 
 /** Runs the check to completion. Throws a TextError if the history is malformed (see `operationsOf`). */
 export function checkConsistency(
@@ -41,14 +44,10 @@ export function* checkingConsistency(
   const parts = partitions(model, operations);
   const limit = options.configurations ?? DEFAULT_CONFIGURATIONS;
   if (limit > 0 && operations.length > SMALL_HISTORY) {
-    // A linearizable history satisfies every weaker model.
-    const decide = directChecker(model, operations);
-    let decided = 0;
-    for (; decided < parts.length && 'order' in (decide(parts[decided]!) ?? {}); decided++) {
-      if (options.mustStop?.() === true) return 'unknown';
-      yield 0;
-    }
-    if (decided === parts.length) return true;
+    // A linearizable history satisfies every weaker model, and real time usually makes that search short.
+    const configurations = Math.min(limit, LINEARIZABLE_STEPS * operations.length);
+    const { verdict } = yield* checking(events, model, { ...options, configurations, verdictOnly: true });
+    if (verdict === true) return true;
   }
   const remaining: SearchBudget = { left: limit };
   const work = checkInSteps(new ObjectOperations(model, operations, parts), parts, consistency, remaining);
