@@ -62,6 +62,8 @@ export interface Question<S = unknown, M = unknown, D = unknown, P = Phrase> {
    * events with a fact are examined.
    */
   readonly recall?: (moment: Moment<S, M, D>, outcome: boolean) => P;
+  /** The only past events that can have an outcome, in order, if they are known. A long run has many questions. */
+  readonly deciders?: readonly Moment<S, M, D>[] | undefined;
   /** True if its opposite having happened is no proof, so that `whyNot` must agree. */
   readonly needsArgument?: boolean;
   /** A proof that it cannot happen, or null. For any world after the situation's own, it only prunes the search. */

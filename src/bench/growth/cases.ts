@@ -54,7 +54,8 @@ function runRow(name: string, size: number, plan: Plan, flags = RUN): Row {
   return [`run/${name}`, size, (n) => command(`run ${subject} ${flags}`, { plan: plan(n) })];
 }
 
-const savedRun = (plan: string): Promise<Files> => filesAfter(`run raft ${RUN} --save run`, { plan });
+const savedRun = (plan: string, subject = 'raft'): Promise<Files> =>
+  filesAfter(`run ${subject} ${RUN} --save run`, { plan });
 const failedRun = (n: number): Promise<Files> => filesAfter(`${STALE_RUN} --save run`, { plan: staleRead(n) }, 1);
 const example = (name: string): Promise<Files> => filesAfter(`new own.ts --from ${name}`);
 
@@ -79,6 +80,11 @@ const RUNS: readonly Row[] = [
   ['run/raft/failing', 100, (n) => command(STALE_RUN, { plan: staleRead(n) }, 1)],
   onRun('replay/crashes', 'replay run'),
   onRun('ask/crashes', 'ask run'),
+  ...['zab', 'two-phase'].map((subject): Row => [
+    `ask/${subject}`,
+    100,
+    async (n) => command('ask run', await savedRun(PLANS.keys(n), subject)),
+  ]),
   onRun('check/run', 'check run'),
   ...['text', 'edn', 'shiviz', 'svg'].map((format) => onRun(`trace/${format}`, `trace run --format ${format}`)),
   ['check/run-failing', 100, async (n) => command('check run', await failedRun(n), 1)],

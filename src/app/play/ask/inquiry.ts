@@ -43,8 +43,8 @@ export class Inquiry {
   readonly doubt: Phrase | null;
   private readonly questions: Questions;
   private readonly statuses = new Map<string, CellStatus>();
-  /** The past events that can have an outcome. Each question goes through them, and a long run has many questions. */
-  private decisive: readonly number[] | undefined;
+  /** The past events that can have an outcome. */
+  private decisive: readonly Moment[] | undefined;
 
   constructor(questioner: Questioner, branch: Branch, seq: number) {
     const { plugin, scenario, moments, checkStates } = branch;
@@ -104,9 +104,9 @@ export class Inquiry {
   /** The first past event with this outcome, if the past counts. */
   firstEvent(question: Question, outcome: boolean): number | null {
     if (question.recall === undefined) return null;
-    const { moments } = this.branch;
-    this.decisive ??= [...moments.keys()].filter((seq) => seq <= this.seq && mayDecide(moments[seq]!));
-    return this.decisive.find((seq) => question.outcome(moments[seq]!) === outcome) ?? null;
+    this.decisive ??= this.branch.moments.slice(0, this.seq + 1).filter(mayDecide);
+    const events = question.deciders ?? this.decisive;
+    return events.find((moment) => question.outcome(moment) === outcome)?.world.seq ?? null;
   }
 }
 

@@ -1,4 +1,5 @@
 /** Raft's questions: `lost 2@3` and `committed 2@3` (index 2, term 3), and `leader n2`. */
+import { groupBy } from '#base/maps.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { defineQuestioner, type CellStatus, type Question } from '#model/question.ts';
 import { EMPTY_LOG, entryAt, placeholderCommand } from '#protocols/raft/node/log.ts';
@@ -52,6 +53,7 @@ export const raftQuestioner = defineQuestioner<State, Message, Durable, RaftObse
       env.servers
         .flatMap((id) => latest(situation, id).log.entries)
         .sort((a, b) => a.index - b.index || a.term - b.term);
+    let decidersOf: ReturnType<typeof indexCommits> | undefined;
     return {
       doubt: doubtAboutStart(situation),
       list: () => [
@@ -67,8 +69,10 @@ export const raftQuestioner = defineQuestioner<State, Message, Durable, RaftObse
         if (entry === null) return { problem: ['notAnEntry', subject] };
         const { base } = latest({ env, world: situation.start }, env.self).log;
         if (entry.index <= base) return { problem: ['inPrefix', base] };
-        if (isCommitted(entry, observed) || past().findLast(({ world }) => existsIn(world, entry)))
-          return { ...aboutEntry(situation, known, entry, verb === 'lost'), obstacle };
+        if (isCommitted(entry, observed) || past().findLast(({ world }) => existsIn(world, entry))) {
+          decidersOf ??= indexCommits(past());
+          return { ...aboutEntry(situation, known, entry, verb === 'lost'), obstacle, deciders: decidersOf(entry) };
+        }
         const terms = entries().flatMap(({ index, term }) => (index === entry.index ? [term] : []));
         return { problem: ['noEntry', entry, [...new Set(terms)]] };
       },
@@ -93,6 +97,21 @@ function parseEntry(subject: string): Position | null {
 
 function isCommitted(entry: Position, observed: RaftObserved): boolean {
   return entry.index <= observed.committed.length && conflictWith(entry, observed) === null;
+}
+
+/** Only the commits of its own index can decide about an entry, unless an earlier index was committed with a higher term. */
+function indexCommits(past: readonly RaftMoment[]): (entry: Position) => readonly RaftMoment[] | undefined {
+  const commits = past.flatMap((moment) => claimed(moment, 'commits').map((commit) => ({ commit, moment })));
+  commits.sort((a, b) => a.commit.index - b.commit.index);
+  const highestTermsBefore = new Map<number, number>();
+  let highest = 0;
+  for (const { commit } of commits) {
+    if (!highestTermsBefore.has(commit.index)) highestTermsBefore.set(commit.index, highest);
+    highest = Math.max(highest, commit.entryTerm);
+  }
+  const byIndex = groupBy(commits, ({ commit }) => commit.index);
+  return ({ index, term }) =>
+    (highestTermsBefore.get(index) ?? Infinity) <= term ? byIndex.get(index)!.map(({ moment }) => moment) : undefined;
 }
 
 function existsIn({ nodes, packets }: RaftWorld, entry: Position): boolean {

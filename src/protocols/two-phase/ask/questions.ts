@@ -1,6 +1,8 @@
 /** The questions of two-phase commit: `committed c1.1` and `aborted c1.1`. Both are about the coordinator's decision. */
+import { groupBy } from '#base/maps.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { defineQuestioner, type CellStatus, type Question, type Situation } from '#model/question.ts';
+import { eventsByKey } from '#protocols/shared/kit/ask/questions.ts';
 import { claimsOf } from '#protocols/shared/kit/verify/claims.ts';
 import { memoryOf } from '#protocols/shared/kit/verify/records.ts';
 import type { TwoPhaseRule } from '#protocols/two-phase/node/rules.ts';
@@ -29,12 +31,17 @@ export const twoPhaseQuestioner = defineQuestioner<State, Message, Durable, TwoP
       past().flatMap((moment) =>
         claimed(moment, 'begins').map(({ tid }) => ({ tid, coordinator: moment.node!, seq: moment.world.seq })),
       );
+    let beginnings: ReadonlyMap<string, readonly Begun[]> | undefined;
+    let decisions: ReadonlyMap<string, readonly TwoPhaseMoment[]> | undefined;
     return {
       doubt: null,
       list: () => [...new Set(begun().flatMap(({ tid }) => [`committed ${tid}`, `aborted ${tid}`]))],
       pose(verb, subject) {
-        const transaction = begun().find(({ tid }) => tid.toLowerCase() === subject.toLowerCase());
-        if (transaction !== undefined) return aboutTransaction(situation, transaction, verb === 'committed');
+        beginnings ??= groupBy(begun(), ({ tid }) => tid.toLowerCase());
+        decisions ??= eventsByKey(past(), (moment) => claimed(moment, 'decides').map(({ tid }) => tid));
+        const transaction = beginnings.get(subject.toLowerCase())?.[0];
+        if (transaction !== undefined)
+          return aboutTransaction(situation, transaction, verb === 'committed', decisions.get(transaction.tid));
         return {
           problem: [
             'noTransaction',
@@ -68,11 +75,12 @@ function decisionIn(moment: TwoPhaseMoment, tid: string): Decision | undefined {
 }
 
 function aboutTransaction(
-  { env, world: now, past }: TwoPhaseSituation,
+  { env, world: now }: TwoPhaseSituation,
   { tid, coordinator, seq }: Begun,
   isCommit: boolean,
+  deciders: readonly TwoPhaseMoment[] | undefined,
 ): Question<State, Message, Durable, TwoPhasePhrase> {
-  const wasDecided = past().some((moment) => decisionIn(moment, tid) !== undefined);
+  const wasDecided = deciders !== undefined;
   const objector = env.servers.find((id) => memoryOf(now.nodes[id])?.willVoteNo);
   return {
     text: ['canEnd', tid, isCommit],
@@ -90,6 +98,7 @@ function aboutTransaction(
       decisionIn(moment, tid) === undefined
         ? ['wasForgotten', coordinator, moment.world.now]
         : ['wasDecided', coordinator, outcome === isCommit, moment.world.now],
+    deciders,
     whyNot: (world) => (isCommit ? whyNotCommit : whyNotAbort)(world, tid, coordinator),
     obstacle: isCommit && objector !== undefined ? ['toldToVoteNo', objector] : null,
     describe(moments) {

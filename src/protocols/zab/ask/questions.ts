@@ -1,6 +1,7 @@
 /** ZAB's questions: `lost 1.2` and `committed 1.2`. A proposal is lost once a later epoch starts broadcasting without it. */
+import type { NodeId } from '#model/protocol.ts';
 import { defineQuestioner, type CellStatus, type Question } from '#model/question.ts';
-import { factsOf, routeOf } from '#protocols/shared/kit/ask/questions.ts';
+import { eventsByKey, factsOf, routeOf } from '#protocols/shared/kit/ask/questions.ts';
 import { claimsOf } from '#protocols/shared/kit/verify/claims.ts';
 import type { ClaimParams } from '#protocols/zab/node/notes.ts';
 import type { ZabRule } from '#protocols/zab/node/rules.ts';
@@ -9,6 +10,7 @@ import { epochOf, isEpochStart, zxidText, type Zxid } from '#protocols/zab/node/
 import { MAX_REPLAYED } from '#protocols/zab/node/limits.ts';
 import { zabAskStrings, type ZabPhrase } from '#protocols/zab/strings/en-ask.ts';
 import { committedAt, type ZabObserved } from '#protocols/zab/verify/observer.ts';
+import type { ZabMoment } from '#protocols/zab/verify/records.ts';
 import { authorOf, doubtAboutStart, has, latest, needsQuietStart, whyNot, type ZabSituation } from './arguments.ts';
 import { zabTactics } from './tactics.ts';
 import { parseZxid } from '#protocols/zab/text/format.ts';
@@ -34,10 +36,12 @@ export const zabQuestioner = defineQuestioner<State, Message, Durable, ZabObserv
       const zxids = env.servers.flatMap((id) => latest(env, world, id).log.txns.map(({ zxid }) => zxid));
       return [...new Set(zxids)].sort((a, b) => a - b).map(zxidText);
     };
+    let index: ReturnType<typeof indexPast> | undefined;
+    const indexed = () => (index ??= indexPast(situation.past()));
     const exists = (zxid: Zxid): boolean =>
       isInSnapshot(situation, zxid) ||
       env.servers.some((id) => has(latest(env, start, id), zxid)) ||
-      situation.past().some((moment) => claimed(moment, 'proposes').some((one) => one.zxid === zxid));
+      indexed().proposed.has(zxid);
     return {
       doubt: doubtAboutStart(situation),
       list: () => logged().flatMap((zxid) => [`lost ${zxid}`, `committed ${zxid}`]),
@@ -45,7 +49,7 @@ export const zabQuestioner = defineQuestioner<State, Message, Durable, ZabObserv
         const zxid = parseProposal(situation, subject);
         if (zxid === null || !exists(zxid))
           return { problem: ['noProposal', subject, logged().slice(-MOST_SUGGESTED)] };
-        return aboutProposal(situation, zxid, verb === 'lost');
+        return { ...aboutProposal(situation, zxid, verb === 'lost'), deciders: indexed().decidersOf(zxid) };
       },
       statusOf(subject): CellStatus {
         const zxid = parseProposal(situation, subject);
@@ -59,6 +63,26 @@ export const zabQuestioner = defineQuestioner<State, Message, Durable, ZabObserv
     };
   },
 });
+
+/** A leader's history loses no proposal while it leads, so its first commit shows which ones it has left out. */
+function indexPast(past: readonly ZabMoment[]): {
+  readonly proposed: ReadonlySet<Zxid>;
+  readonly decidersOf: (zxid: Zxid) => readonly ZabMoment[];
+} {
+  const decisions = eventsByKey(past, (moment) => factsOf(moment, 'decides').map(({ slot }) => slot));
+  const hasCommitted = new Map<NodeId | null, boolean>();
+  const starts = past.filter((moment) => {
+    if (factsOf(moment, 'leads').length > 0) hasCommitted.set(moment.node, false);
+    if (claimed(moment, 'commits').length === 0 || hasCommitted.get(moment.node) === true)
+      return moment.choice === null;
+    hasCommitted.set(moment.node, true);
+    return true;
+  });
+  return {
+    proposed: new Set(past.flatMap((moment) => claimed(moment, 'proposes').map(({ zxid }) => zxid))),
+    decidersOf: (zxid) => [...starts, ...(decisions.get(zxid) ?? [])].sort((a, b) => a.world.seq - b.world.seq),
+  };
+}
 
 function parseProposal({ env, start }: ZabSituation, text: string): Zxid | null {
   const { snapshot, counterOffset = 0 } = latest(env, start, env.self);

@@ -1,4 +1,5 @@
 /** What the questions of all protocols have in common. */
+import { addTo } from '#base/maps.ts';
 import type { Fact, NodeId } from '#model/protocol.ts';
 import type { Moment } from '#model/world.ts';
 
@@ -6,6 +7,13 @@ export function factsOf<T extends Fact['type']>({ effects }: Moment, type: T): r
   const facts: Fact[] = [];
   for (const effect of effects) if (effect.type === 'fact' && effect.fact.type === type) facts.push(effect.fact);
   return facts as Extract<Fact, { type: T }>[];
+}
+
+/** The events for each of the keys that they have, in order. */
+export function eventsByKey<K, T>(moments: readonly T[], keysOf: (moment: T) => readonly K[]): ReadonlyMap<K, T[]> {
+  const events = new Map<K, T[]>();
+  for (const moment of moments) for (const key of keysOf(moment)) addTo(events, key, moment);
+  return events;
 }
 
 /** The groups that are enough, and would not be with one member fewer. */
