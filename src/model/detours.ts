@@ -44,8 +44,11 @@ export function isSkipped({ skipsFaults, skipsRequests }: World, { type }: Choic
 }
 
 /** The lines of the plan whose time has not come yet, without those that will be skipped. */
-export function linesAhead({ plan }: Scenario, world: World): readonly Choice[] {
-  return plan.slice(world.planned).flatMap(([, line]) => (isSkipped(world, line) ? [] : [line]));
+export function* linesAhead({ plan }: Scenario, world: World): Generator<Choice> {
+  for (let index = world.planned; index < plan.length; index++) {
+    const [, line] = plan[index]!;
+    if (!isSkipped(world, line)) yield line;
+  }
 }
 
 /** When the first postponed request is due, or null if none is due before the plan's next line. */

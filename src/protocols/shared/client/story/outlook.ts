@@ -52,13 +52,12 @@ function awaitedServer(world: World, { current, waits, server, env }: ClientStat
 
 /** Where the client will send its further requests, up to the plan's next fault or repair. Null means that it is not known. */
 function nextServers(world: World, scenario: Scenario, state: ClientState): readonly (NodeId | null)[] {
-  const rest = linesAhead(scenario, world);
-  const end = rest.findIndex(({ type }) => CATEGORY[type] === 'fault' || CATEGORY[type] === 'repair');
-  const planned = (end < 0 ? rest : rest.slice(0, end)).flatMap((choice) =>
-    choice.type === 'request' && choice.node === state.env.self
-      ? [waitsForLeader(scenario, world, choice) ? LEADER : (choice.to ?? null)]
-      : [],
-  );
+  const planned: (NodeId | null)[] = [];
+  for (const choice of linesAhead(scenario, world)) {
+    if (CATEGORY[choice.type] === 'fault' || CATEGORY[choice.type] === 'repair') break;
+    if (choice.type === 'request' && choice.node === state.env.self)
+      planned.push(waitsForLeader(scenario, world, choice) ? LEADER : (choice.to ?? null));
+  }
   const retry = state.current !== null && state.current.attempts > 0 && state.waits === 'pause' ? [state.server] : [];
   const servers = [...retry, ...state.queue.map(({ to }) => to), ...planned];
   // An idle client begins with the server that it used last, unless it keeps a map of the ring.

@@ -24,7 +24,9 @@ export function upcomingParticipants(
     const current = isOver(`${state.env.self}.${state.operations}`) ? [] : [state.current];
     return [...current, ...state.queue].map(({ command }) => command);
   });
-  const planned = linesAhead(scenario, world).flatMap((one) => (one.type === 'request' ? [parse(one.command)] : []));
+  const planned = [...linesAhead(scenario, world)].flatMap((one) =>
+    one.type === 'request' ? [parse(one.command)] : [],
+  );
   return [...begun, ...planned]
     .filter(isTransaction)
     .flatMap(({ ops }) => ops.map(({ key }) => ownerOf(key, participants)));
