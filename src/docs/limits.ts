@@ -53,7 +53,7 @@ const RUNS = [
   ['messages in flight', number(LIMITS.packets), 'additional messages are lost, with the limit as the reason'],
   [
     'messages that wait for one paused node or on one link',
-    `${number(LIMITS.buffer)}, or [fewer in a busy network](../rounds-reference.md#full-buffers)`,
+    `${number(LIMITS.buffer)}, or [fewer in a busy network](../rounds.md#full-buffers)`,
     'additional messages are lost, or their connection is reset',
   ],
   ['effects in one step of a node', number(LIMITS.effects), 'the node crashes with an error'],

@@ -96,6 +96,23 @@ async function partitionLeader(page: Page): Promise<void> {
   await stepUntil(page, /Conclusion/);
 }
 
+async function healAndEditWrite(page: Page): Promise<void> {
+  await partitionLeader(page);
+  await press(page, /^Heal/);
+  await press(page, 'Next round');
+  await press(page, 'Edit steps');
+  await press(page, /^Edit .*x = 2/);
+  await page.getByRole('textbox', { name: 'Action', exact: true }).fill('write x = 2 on n2');
+}
+
+async function remarkOnLostWrite(page: Page): Promise<void> {
+  await partitionLeader(page);
+  await page.keyboard.press('Shift+E');
+  await page
+    .getByRole('textbox', { name: 'Your remark' })
+    .fill('n3 still thinks it is the leader, but it cannot commit without a majority.');
+}
+
 async function openNetwork(page: Page): Promise<void> {
   await openRun(page, '/raft/election-and-write');
   await press(page, 'Next round');
@@ -169,6 +186,8 @@ async function followWalk(page: Page, name: string): Promise<void> {
 const PICTURES: { readonly [file: string]: (page: Page) => Promise<Uint8Array> } = {
   'server-card.png': screenshotAfter(openServerCard, GUIDE_WINDOW),
   'partitioned.png': screenshotAfter(partitionLeader, GUIDE_WINDOW),
+  'steps.png': screenshotAfter(healAndEditWrite, GUIDE_WINDOW),
+  'remark.png': screenshotAfter(remarkOnLostWrite, GUIDE_WINDOW),
   'network.png': screenshotAfter(openNetwork, GUIDE_WINDOW),
   'entry-card.png': screenshotAfter(openEntryCard),
   'comparison.png': screenshotAfter(compareFigure8, { width: 1_200, height: 800 }),

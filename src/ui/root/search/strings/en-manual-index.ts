@@ -5,7 +5,7 @@
 export const manualIndex: { readonly [id: string]: string } = {
   'docs:guide': 'timeline, share a run, step through a run, crash a server, draw a partition, how to use the lab',
   'docs:guide#partition-the-network': 'draw a line to isolate the leader, split the cluster in two',
-  'docs:guide#the-run-screen': 'parts of the screen, buttons, panels',
+  'docs:guide#the-run-screen': 'parts of the screen, buttons, panels, meaning of the colours, colors, symbols, legend',
   'docs:guide#step-through-the-rounds': 'go forwards or backwards, rewind, one step at a time',
   'docs:guide#let-the-cluster-run': 'play automatically, animation speed, speed up or slow down the playback',
   'docs:guide#read-a-message': 'inspect a message, contents of a message, messages between servers',
@@ -31,7 +31,6 @@ export const manualIndex: { readonly [id: string]: string } = {
     'privacy, where my work is saved, data or logs leave my computer, tracking, cookies, account, login, sign up',
   'docs:guide#scenarios-and-files': 'open a saved file, load a run, create my own scenario',
   'docs:guide#language': 'translation, Chinese, English',
-  'docs:page-reference#cells-and-phases': 'meaning of the colours, colors, symbols, legend',
   'docs:page-reference#small-windows-and-accessibility': 'phone, mobile, tablet, small screen, zoom',
   'docs:page-reference#accessibility': 'screen reader, blind, colour blind, without a mouse, reduced motion',
   'docs:remarks': 'annotate, caption, comment, note, bookmark, walk-through, post-mortem',

@@ -2,7 +2,7 @@
 export const manualIndex = {
   'docs:guide': '使用说明, 时间线, 分享运行, 单步执行',
   'docs:guide#partition-the-network': '画线隔离 Leader',
-  'docs:guide#the-run-screen': '界面的各个部分, 按钮, 面板',
+  'docs:guide#the-run-screen': '界面的各个部分, 按钮, 面板, 颜色的含义, 图例',
   'docs:guide#step-through-the-rounds': '前进或后退一步, 回放',
   'docs:guide#let-the-cluster-run': '自动播放, 动画速度',
   'docs:guide#read-a-message': '查看消息的内容',
@@ -25,7 +25,6 @@ export const manualIndex = {
   'docs:guide#your-data': '隐私, 我的数据保存在哪里, 数据会上传吗, 账号, 登录',
   'docs:guide#scenarios-and-files': '打开保存的文件, 创建自己的场景',
   'docs:guide#language': '界面语言, 翻译',
-  'docs:page-reference#cells-and-phases': '颜色的含义, 图例',
   'docs:page-reference#small-windows-and-accessibility': '手机, 平板, 小屏幕',
   'docs:page-reference#accessibility': '屏幕阅读器, 无障碍, 色盲',
   'docs:remarks': '批注, 注释, 备注, 讲义, 讲解, 复盘',
