@@ -8,18 +8,21 @@ interface Step {
   /** The words in italics. */
   readonly labels: readonly string[];
   readonly quotation: string;
+  /** What the reader types. */
+  readonly code: string;
 }
 
 const guide = readFileSync('docs/guide.md', 'utf8');
 
-function readSteps(heading: string): readonly [Step, Step, Step, Step, Step] {
+function readSteps(heading: string, count = 5): readonly [Step, Step, Step, Step, Step] {
   const section = guide.split(/^## /m).find((text) => text.startsWith(heading))!;
   const steps = section.match(/^\d\. .*/gm)!.map((line): Step => ({
     address: /4173\/(#.*?)\)/.exec(line)?.[1] ?? '#no-link',
     labels: [...line.matchAll(/\*(.+?)\*/g)].map(([, label]) => label!),
     quotation: /"(.+)"/.exec(line)?.[1] ?? 'The step quotes nothing.',
+    code: /`(.+)`/.exec(line)?.[1] ?? '',
   }));
-  expect(steps).toHaveLength(5);
+  expect(steps).toHaveLength(count);
   return steps as [Step, Step, Step, Step, Step];
 }
 
@@ -34,7 +37,7 @@ async function stepUntil(lab: Lab, text: string): Promise<void> {
 
 test.use({ contextOptions: { reducedMotion: 'reduce' }, viewport: { width: 1366, height: 650 } });
 
-test('a reader of the guide crashes the leader, and then partitions it', async ({ lab }) => {
+test('a reader of the guide crashes the leader, partitions it, and edits a step', async ({ lab }) => {
   await test.step('Your first run', async ({ titlePath }) => {
     const [open, elect, write, crash, conclude] = readSteps(titlePath.at(-1)!);
     await lab.open(open.address);
@@ -66,6 +69,17 @@ test('a reader of the guide crashes the leader, and then partitions it', async (
     await expect(lab.node('n3')).toHaveAccessibleName(/follower/);
     await expect(lab.entry(/: x = 2/)).toHaveCount(0);
     await expect(lab.entry(/^n3, .*was x = 2$/)).toBeVisible();
+  });
+
+  await test.step('Edit the steps', async ({ titlePath }) => {
+    const [open, edit, save] = readSteps(titlePath.at(-1)!, 3);
+    const drawer = lab.page.getByRole('tabpanel', { name: 'Steps' });
+    await lab.page.getByRole('button', { name: open.labels[0]! }).click();
+    await press(drawer, 'Edit .*x = 2');
+    await drawer.getByRole('textbox', { name: edit.labels[0]!, exact: true }).fill(edit.code);
+    await press(drawer, save.labels[0]);
+    await expect(drawer.getByRole('button', { name: /^Edit .*x = 2 on n2/ })).toBeVisible();
+    await expect(lab.entry(/^n2, .*: x = 2, committed/)).toBeVisible();
   });
 });
 
