@@ -9,7 +9,7 @@ interface Step {
   readonly labels: readonly string[];
   readonly quotation: string;
   /** What the reader types. */
-  readonly code: string;
+  readonly inputs: readonly string[];
 }
 
 const guide = readFileSync('docs/guide.md', 'utf8');
@@ -20,7 +20,7 @@ function readSteps(heading: string, count = 5): readonly [Step, Step, Step, Step
     address: /4173\/(#.*?)\)/.exec(line)?.[1] ?? '#no-link',
     labels: [...line.matchAll(/\*(.+?)\*/g)].map(([, label]) => label!),
     quotation: /"(.+)"/.exec(line)?.[1] ?? 'The step quotes nothing.',
-    code: /`(.+)`/.exec(line)?.[1] ?? '',
+    inputs: [...line.matchAll(/`(.+?)`/g)].map(([, input]) => input!),
   }));
   expect(steps).toHaveLength(count);
   return steps as [Step, Step, Step, Step, Step];
@@ -76,7 +76,8 @@ test('a reader of the guide crashes the leader, partitions it, and edits a step'
     const drawer = lab.page.getByRole('tabpanel', { name: 'Steps' });
     await lab.page.getByRole('button', { name: open.labels[0]! }).click();
     await press(drawer, 'Edit .*x = 2');
-    await drawer.getByRole('textbox', { name: edit.labels[0]!, exact: true }).fill(edit.code);
+    for (const [index, name] of edit.labels.entries())
+      await drawer.getByRole('textbox', { name, exact: true }).fill(edit.inputs[index]!);
     await press(drawer, save.labels[0]);
     await expect(drawer.getByRole('button', { name: /^Edit .*x = 2 on n2/ })).toBeVisible();
     await expect(lab.entry(/^n2, .*: x = 2, committed/)).toBeVisible();

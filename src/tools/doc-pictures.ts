@@ -102,6 +102,7 @@ async function healAndEditWrite(page: Page): Promise<void> {
   await press(page, 'Next round');
   await press(page, 'Edit steps');
   await press(page, /^Edit .*x = 2/);
+  await page.getByRole('textbox', { name: 'Time', exact: true }).fill('3 s');
   await page.getByRole('textbox', { name: 'Action', exact: true }).fill('write x = 2 on n2');
 }
 
