@@ -7,7 +7,7 @@ import { hex, md5, sha1, sha256 } from './digests.ts';
 import { HASHES, valueOf } from './hashes.ts';
 import { murmur2, murmur64AInto } from './murmur2.ts';
 import { cassandraTokenInto, murmur3x128, murmur3x32 } from './murmur3.ts';
-import { utf8, type Input } from './utf8.ts';
+import { bytesOf, utf8, type Input } from './utf8.ts';
 import { unsigned, type Words } from './words64.ts';
 import { xxh64Into } from './xxh64.ts';
 
@@ -54,7 +54,7 @@ test('UTF-8 encoding matches TextEncoder, including lone surrogates', () => {
     .map((parts) => parts.join(''));
   fc.assert(
     fc.property(text, (some) => {
-      expect(hex(utf8(some))).toBe(hex(new TextEncoder().encode(some)));
+      expect(hex(bytesOf(some))).toBe(hex(new TextEncoder().encode(some)));
     }),
   );
 });

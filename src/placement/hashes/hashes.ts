@@ -9,7 +9,7 @@ import { murmur2, murmur64AInto } from './murmur2.ts';
 import { cassandraTokenInto, murmur3x32, murmur3x64Into } from './murmur3.ts';
 import { set, unsigned, type Words } from './words64.ts';
 import { xxh64Into } from './xxh64.ts';
-import { bytesOf, type Input } from './utf8.ts';
+import type { Input } from './utf8.ts';
 
 export interface Hash {
   readonly id: string;
@@ -73,6 +73,6 @@ export const HASHES: ReadonlyMap<string, Hash> = new Map(ALL.map((hash) => [hash
 /** The value of a hash: 0 to 2^bits - 1. */
 export function valueOf(hash: Hash, input: Input): bigint {
   const out = new Int32Array(2);
-  hash.place(bytesOf(input), out);
+  hash.place(input, out);
   return unsigned(out) >> BigInt(64 - hash.bits);
 }
