@@ -108,6 +108,7 @@ export default defineConfig({
             '@noble/hashes/legacy.js',
             '@noble/hashes/sha2.js',
             '@noble/hashes/utils.js',
+            'ipaddr.js',
             'quickjs-emscripten-core',
             'sucrase',
             '@jridgewell/sourcemap-codec',

@@ -36,7 +36,7 @@ const allowed: Record<string, readonly string[]> = {
   base: [],
   model: ['base'],
   placement: ['base', 'model', '@noble/hashes/sha2.js', '@noble/hashes/legacy.js'],
-  balancing: ['base', 'model', 'placement'],
+  balancing: ['base', 'model', 'placement', 'ipaddr.js'],
   chunking: ['base', 'model', '@noble/hashes/sha2.js', '@noble/hashes/legacy.js'],
   kernel: ['base', 'model'],
   protocols: ['base', 'model'],

@@ -26,3 +26,8 @@ export function cutToColumns(text: string, columns: number): string {
 export function alignRight(text: string, columns: number): string {
   return ' '.repeat(Math.max(0, columns - displayWidth(text))) + text;
 }
+
+/** Like `padEnd`, but in columns. */
+export function alignLeft(text: string, columns: number): string {
+  return text + ' '.repeat(Math.max(0, columns - displayWidth(text)));
+}

@@ -212,11 +212,16 @@ describe('mutated input gives a result or a clear error', () => {
     );
   });
 
-  test('tables keep every link that is still intact', () => {
+  test('tables keep every link that is still intact, or are refused for an unclosed quote', () => {
     const link = 'https://lab.example/#s=2.abc&t=1';
     const table = `Week 3\nComment;Name;Link\n"hard; but ""fun""";Ann;${link}\n;Bob;\n`;
     const keepsLink = (text: string): void => {
-      const found = readList(text).flatMap((row) => row.link ?? []);
+      let found: readonly string[];
+      try {
+        found = readList(text).flatMap((row) => row.link ?? []);
+      } catch (error) {
+        return expect((error as Error).message).toMatch(/^line \d+: a cell begins with a quotation mark/);
+      }
       if (text.includes(`;Ann;${link}\n`) && !/^\W*#/m.test(text)) expect(found).toContain('s=2.abc&t=1');
     };
     fc.assert(fc.property(mutatedText(table), keepsLink), RUNS);

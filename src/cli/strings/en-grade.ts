@@ -2,6 +2,8 @@ export const gradeEnglish = {
   list: 'a file of links',
   oneAssignment: 'use only one of --exercise, --challenge and --lesson',
   noLinks: 'found no link to a run or an exercise; copy each link in full, including the part after #',
+  unclosedQuote: (line: number) =>
+    `line ${line}: a cell begins with a quotation mark that is never closed; close or remove it`,
   noExercise: 'this link contains a run but no exercise; to create one, choose Share and then As an exercise',
   noLesson: (typed: string, meant: string | null, known: readonly string[]) =>
     `unknown lesson '${typed}'; ${meant === null ? `use one of: ${known.join(', ')}` : `did you mean ${meant}?`}`,

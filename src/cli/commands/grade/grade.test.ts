@@ -170,6 +170,8 @@ test.each([
   ['Comment\tName\tLink\na; b, c\tDoe, Jo\t@', ['2 Doe, Jo @']],
   ['Timestamp,Email Address,Paste the address of your run\n9:00,a@b.example,@', ['2 a@b.example @']],
   ['Student links of week 3,,\n\nId,Name,Work\n1,A,\n2,B,@\nId,Name,Work\n3,C,@', ['4 A null', '5 B @', '7 C @']],
+  ['Week 3\nname;link\n"Doe, Jo";@\nB;@', ['3 Doe, Jo @', '4 B @']],
+  ['"Jo Doe" @\nRob "B" S @', ['1 "Jo Doe" @', '2 Rob "B" S @']],
   ['Zeit;Abgabe\n9:00;@', ['2 9:00 @']],
   ['A,my link is broken\nB,@', ['1 A my link is broken null', '2 B @']],
   ['| Name | Link |\n|---|---|\n| A | @ |', ['3 A @']],
@@ -183,4 +185,17 @@ test.each([
   const fragment = 's=2.a-b&t=1';
   const list = readList(text.replace(/@(?!b\.)/g, `https://lab.example/#${fragment}`));
   expect(list.map(({ line, name, link }) => `${line} ${name} ${link === fragment ? '@' : link}`)).toEqual(rows);
+});
+
+test.each([
+  ['Name,Link\nA,@\n"B,@\nC,@', 3],
+  ['Name,Link\n"A,@\n"B,@', 2],
+  ['Name,Remark,Link\nA,"hard,@\nB,easy,@', 2],
+])('readList refuses the unclosed quote in %j', (text, line) => {
+  expect(() => readList(text.replaceAll('@', '#s=2.abc'))).toThrow(`line ${line}: a cell begins with a quotation mark`);
+});
+
+test('the columns stay aligned beside Chinese names', async () => {
+  const { out } = await grade('--challenge 1', ['李小明,#s=2.AAAA', 'Ann,#s=2.AAAA']);
+  expect(out).toMatch(/^1 +李小明  challenge.*\n2 +Ann     challenge/m);
 });

@@ -1,7 +1,9 @@
 /** Reads a list of links in the common formats: one per line, with or without names, or a table from a spreadsheet. */
 import { repairLink } from '#app/share/link-repair.ts';
+import { BadInput } from '#cli/command.ts';
+import { cli } from '#cli/strings/strings.ts';
 import { repairList } from './repair-list.ts';
-import { SEPARATORS, splitTable, type Row } from './table.ts';
+import { splitTable, type Row } from './table.ts';
 
 export interface Submission {
   /** The 1-based line number. */
@@ -16,6 +18,7 @@ export interface Submission {
  */
 const LINK =
   /[<([]?(?:(?:https?|file):[^\s#]{0,2000}#|#|(?<!\S))((?:s|exercise|challenge|lesson)=(?:[\w.=&%-]*[\w-])?)[>)\]]?\.?/g;
+const SEPARATORS = ['\t', ';', ',', '|'];
 const LINK_HEADING = /^(?:links?|urls?|submissions?|solutions?|lien|enlace|链接)$/i;
 const NAME_HEADING = /name|student|mail|^(?:nom|prénom|nombre|nome|naam|correo|姓名)$/i;
 const OTHER_HEADING = /^(?:id|timestamp|time|date|team|group)$/i;
@@ -46,13 +49,17 @@ export function readList(text: string): readonly Submission[] {
 function rowsOf(text: string): readonly Row[] {
   const [declaration = '', declared] = /^"?sep=(.)"?(?=\n)/.exec(text) ?? [];
   const named = SEPARATORS.filter((separator) => separator === declared);
-  const tables = (named.length > 0 ? named : SEPARATORS).map((separator) =>
-    splitTable(text.slice(declaration.length), separator).filter(
+  const tables = (named.length > 0 ? named : SEPARATORS).map((separator) => {
+    const table = splitTable(text.slice(declaration.length), separator);
+    const rows = table.rows.filter(
       ({ cells }) => cells.some((cell) => /[^-:]/.test(cell)) && !/^#(?:\s|$)/.test(cells[0]!),
-    ),
-  );
-  const scores = tables.map(regularity);
-  return tables[scores.indexOf(Math.max(...scores))]!;
+    );
+    // An open quote hides the rows after it, which must not make the file pass for free text.
+    return { ...table, rows, score: regularity(rows) + (table.unclosedLine === null ? 0 : 0.5) };
+  });
+  const { rows, unclosedLine } = tables.toSorted((a, b) => b.score - a.score)[0]!;
+  if (unclosedLine !== null) throw new BadInput(cli.grade.unclosedQuote(unclosedLine));
+  return rows;
 }
 
 /** Rows score for having as many cells as the first row with a link, and for having a link in a cell of its own. */

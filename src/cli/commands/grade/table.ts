@@ -1,7 +1,5 @@
-/**
- * Splits a table into rows and cells. The file may just as well be free text with stray quotes, which a CSV library
- * would reject or read as one long cell, so a quote only counts if it encloses a whole cell.
- */
+/** Splits a table into rows and cells. The file may just as well be free text, so stray quotes are kept. */
+import { parse } from 'csv-parse/sync';
 
 export interface Row {
   /** The 1-based line number. */
@@ -9,21 +7,31 @@ export interface Row {
   readonly cells: readonly string[];
 }
 
-export const SEPARATORS = ['\t', ';', ',', '|'] as const;
+export interface Table {
+  readonly rows: readonly Row[];
+  /** The first line of the row in which a quote is left open. `rows` ends before it. */
+  readonly unclosedLine: number | null;
+}
+
+const OPTIONS = { record_delimiter: '\n', relax_column_count: true, relax_quotes: true, ltrim: true } as const;
+/** The parser keeps the quotes of a cell if a stray quote in a later row has closed it. */
+const MERGED_ROWS = /^"[^"]*\n/;
 
 /** `text` has LF line endings. Cells are trimmed. */
-export function splitTable(text: string, separator: string): readonly Row[] {
-  const end = `([${separator}\\n]|$)`;
-  const cell = new RegExp(` *"([^"]*(?:""[^"]*)*)" *${end}|([^${separator}\\n]*)${end}`, 'g');
+export function splitTable(text: string, delimiter: string): Table {
+  let isCutShort = false;
+  const records = parse(text, {
+    ...OPTIONS,
+    delimiter,
+    skip_records_with_error: true,
+    on_skip: () => void (isCutShort = true),
+  });
   const rows: Row[] = [];
-  let row = { line: 1, cells: [] as string[] };
   let line = 1;
-  for (const [whole, quoted, afterQuoted, plain = '', afterPlain] of text.matchAll(cell)) {
-    row.cells.push((quoted?.replaceAll('""', '"') ?? plain).trim());
-    line += whole.split('\n').length - 1;
-    if ((afterQuoted ?? afterPlain) === separator) continue;
-    rows.push(row);
-    row = { line, cells: [] };
+  for (const cells of records) {
+    if (cells.some((cell) => MERGED_ROWS.test(cell))) return { rows, unclosedLine: line };
+    rows.push({ line, cells: cells.map((cell) => cell.trim()) });
+    line += cells.join('').split('\n').length;
   }
-  return rows;
+  return { rows, unclosedLine: isCutShort ? line : null };
 }
