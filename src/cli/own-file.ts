@@ -20,7 +20,6 @@ export function codeIn(context: Context, path: string): string {
     throw new BadInput(isBuiltIn ? cli.own.isBuiltIn(path) : cli.own.notCode(path));
   }
   const text = textOf(context, path);
-  if (text.includes('\0')) throw new BadInput(`${path}: ${cli.own.nulCharacters}`);
   if (text.startsWith('{\\rtf')) throw new BadInput(`${path}: ${cli.own.richText}`);
   return normaliseSource(text);
 }

@@ -102,6 +102,8 @@ const en = {
     badGzip: 'the gzip file cannot be unpacked, and may be truncated or damaged; copy it again, or try gunzip',
     packed: (format: string) => `the file is packed with ${format}; unpack it first`,
     notText: (line: number) => `line ${line}: this is not UTF-8 text; save the file as UTF-8`,
+    nulCharacters:
+      'the file contains NUL characters, so it is binary or UTF-16 without a byte order mark; save it as UTF-8',
   },
 };
 

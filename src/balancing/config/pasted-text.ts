@@ -45,9 +45,7 @@ function stripPrefix(lines: Lines, prefix: RegExp): Lines {
 
 /** The lines without invisible characters and without the quote marks of an email. */
 export function plainLines(text: string): Lines {
-  // UTF-16 without a byte order mark arrives with a zero next to every character.
-  const narrow = /^(?:[^\0]\0){4}|^(?:\0[^\0]){4}/.test(text) ? text.replaceAll('\0', '') : text;
-  const plain = narrow
+  const plain = text
     .replace(/[\ufeff\u200b-\u200f\u2060\u00ad]/g, '')
     .replaceAll('\x1a', '')
     .replace(/[\u2028\u2029]/g, '\n')

@@ -24,7 +24,6 @@ const eachLine = (text: string, change: (line: string, at: number) => string) =>
 test.each<[string, (text: string) => string]>([
   ['CRLF and a byte order mark', (text) => `\ufeff${text.replace(/\r?\n/g, '\r\n')}`],
   ['CR', (text) => text.replace(/\r?\n/g, '\r')],
-  ['UTF-16 without a byte order mark', (text) => text.replace(/[^]/g, '$&\0')],
   ['non-breaking and zero-width spaces', (text) => text.replace(/[ \t]/g, '\u00a0\u200b')],
   [
     'Markdown around it',
@@ -244,7 +243,8 @@ test.each([
   ['backend u\nserver-template w 999999999 h:1', 'Line 2: The lab supports at most 500 servers'],
   [' \n', 'The configuration is empty'],
   ['Dear reader,\nhello', 'No pool of servers was found'],
-  ['PK\x03\x04\0\0\0', 'This is not a text file'],
+  ['PK\x03\x04\0\0\0', 'The file contains NUL characters'],
+  ['upstream u { server a; }'.replace(/./g, '$&\0'), 'The file contains NUL characters'],
 ])('%j is refused with %j', (text, message) => {
   expect(() => readConfig(text)).toThrow(message);
 });

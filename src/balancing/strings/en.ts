@@ -28,7 +28,8 @@ export const en = {
     tooLarge: (megabytes: number) =>
       `The configuration is larger than ${megabytes} MB. Use only the upstream or backend that you need.`,
     empty: 'The configuration is empty.',
-    notText: 'This is not a text file. Use an nginx or HAProxy configuration.',
+    notText:
+      'The file contains NUL characters, so it is binary or UTF-16 without a byte order mark. Save the configuration as UTF-8.',
     noPool: 'No pool of servers was found. Use an nginx “upstream” block, or an HAProxy “backend” or “listen” section.',
     poolsElsewhere:
       'There is no “upstream” block here. It may be in a file that this line includes; use that file, or the output of “nginx -T”.',

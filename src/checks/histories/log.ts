@@ -34,9 +34,7 @@ export function* readingLog(
   const events: HistoryEvent[] = [];
   const places: number[] = [];
   const asked = new Map<number | string, Plain>();
-  const lines = withoutColours(text)
-    .replace(/^\ufeff/, '')
-    .split(/\r\n?|\n/);
+  const lines = withoutColours(text).split(/\r\n?|\n/);
   const chatty = lines.some((line) => PREFIX.test(line));
   let read = 0;
   let nextTest: number | undefined;

@@ -49,9 +49,9 @@ const DRAWN = /"PartialLinearizations"\s*:|"Partitions"\s*:\s*\[\]/;
 
 /** True for Porcupine's page, that page's data, and lists of operations or events. */
 export function isPorcupine(text: string): boolean {
-  if (/^[\s\ufeff]*</.test(text)) return DRAWN.test(text);
+  if (/^\s*</.test(text)) return DRAWN.test(text);
   const begin = text.slice(0, 4_000);
-  return /^[\s\ufeff]*[[{]/.test(begin) && /"ClientI[dD]"\s*:/i.test(begin) && /"(?:Start|Call|Kind)"\s*:/i.test(begin);
+  return /^\s*[[{]/.test(begin) && /"ClientI[dD]"\s*:/i.test(begin) && /"(?:Start|Call|Kind)"\s*:/i.test(begin);
 }
 
 /**
@@ -59,7 +59,7 @@ export function isPorcupine(text: string): boolean {
  * read.
  */
 export function* readingPorcupine(text: string): Generator<number, ReadEvents> {
-  const page = /^[\s\ufeff]*</.test(text);
+  const page = /^\s*</.test(text);
   const data = page ? /^\s*(?:const|let|var) data = (.*)$/m.exec(text)?.[1]!.replace(/;\s*$/, '') : text;
   if (data === undefined) throw historyError(null, (strings) => strings.noPorcupineData);
   const found: Plain[] = [];

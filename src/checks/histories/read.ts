@@ -38,7 +38,7 @@ export function* readingHistory(written: string, format?: HistoryFormat): Genera
   const text = withoutWrapping(written);
   const found = format ?? recognised(text);
   if (found === null)
-    throw historyError(null, (strings) => (isBlank(text) ? strings.empty : strings.notAHistory(HISTORY_FORMATS)));
+    throw historyError(null, (strings) => (text.trim() === '' ? strings.empty : strings.notAHistory(HISTORY_FORMATS)));
   admit(text, found);
   const { events: read, ...about } = yield* readingEvents(text, found);
   const added = withoutBroadcasts(read);
@@ -108,17 +108,12 @@ const EVENT = /:type[\s,]+:(?:invoke|ok|fail|info)\b|":?type"\s*:\s*":?(?:invoke
 /** Detects the format from the first characters that are not a comment. Returns null if it is unknown. */
 function recognised(text: string): HistoryFormat | null {
   if (isPorcupine(text)) return 'porcupine';
-  const begin = text.slice(0, LOOK).replace(/^(?:[\s,\ufeff]|;.*)+/, '');
+  const begin = text.slice(0, LOOK).replace(/^(?:[\s,]|;.*)+/, '');
   if (/^\[?[\s,]*\{\s*"/.test(begin)) return begin.startsWith('[') ? 'json' : 'jsonl';
   // A log may begin with a prompt or a timestamp in brackets.
   if (/^[[(]\w/.test(begin) && isLog(text)) return 'jepsen-text';
   if (/^(?:[[({]|#[\w._])/.test(begin)) return 'edn';
   return isLog(text) ? 'jepsen-text' : null;
-}
-
-/** A byte order mark counts as blank. */
-function isBlank(text: string): boolean {
-  return /^[\s\ufeff]*$/.test(text);
 }
 
 function isKeyValueLog(events: readonly HistoryEvent[]): boolean {

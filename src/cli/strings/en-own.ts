@@ -6,8 +6,6 @@ export const ownEnglish = {
   notARun: (path: string) => `${path} is a protocol’s code, not a run; to run it, use: consensus-lab run ${path}`,
   notServable: (word: string) =>
     `unexpected argument '${word}'; serve takes only a protocol’s .ts or .js file and options`,
-  nulCharacters:
-    'the file contains NUL characters, so it is binary or UTF-16 without a byte order mark; save it as UTF-8',
   richText: 'the file is rich text (RTF); save it as plain text',
   exists: (path: string) => `${path} already exists; choose another name, or delete it first`,
   unknownExample: (name: string, known: readonly string[]) =>

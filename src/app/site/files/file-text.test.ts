@@ -23,6 +23,13 @@ test('other encodings are rejected with a line number instead of being guessed',
   expect(() => textOfFile(latin1)).toThrow('line 3: this is not UTF-8 text; save the file as UTF-8');
 });
 
+test('NUL characters are refused, except in a log, where a crash can leave them', () => {
+  const bytes = new Uint8Array(Buffer.from('key-1\nkey-2\n', 'utf16le'));
+  expect(() => textOfFile(bytes)).toThrow('UTF-16 without a byte order mark');
+  const log = '2024/05/01 12:00:01 started\n\0\0\0';
+  expect(textOfFileOrLog(new TextEncoder().encode(log))).toBe(log);
+});
+
 test('only a server’s log may contain bytes that are not UTF-8', () => {
   const withByte = (text: string): Uint8Array => new Uint8Array([...new TextEncoder().encode(text), 0xeb, 10]);
   expect(textOfFileOrLog(withByte('2024/05/01 12:00:01 key '))).toBe('2024/05/01 12:00:01 key \ufffd\n');

@@ -11,11 +11,18 @@ export function admitFile(bytes: number, largest = LARGEST_FILE): void {
     throw new TextError(sentence((language) => appStrings[language].problems.tooLarge(largest / 1_000_000)));
 }
 
+/** Like `decodeFile`, but also refuses NUL characters, because UTF-16 without a byte order mark can be valid UTF-8. */
+export function textOfFile(bytes: Uint8Array): string {
+  const text = decodeFile(bytes);
+  if (text.includes('\0')) throw new TextError(sentence((language) => appStrings[language].problems.nulCharacters));
+  return text;
+}
+
 /**
  * Decodes UTF-8, or UTF-16 with a byte order mark. Throws a TextError on invalid bytes, because replacing them could
  * make different values equal.
  */
-export function textOfFile(bytes: Uint8Array): string {
+export function decodeFile(bytes: Uint8Array): string {
   try {
     return new TextDecoder(encodingOf(bytes), { fatal: true }).decode(bytes);
   } catch {
@@ -25,7 +32,7 @@ export function textOfFile(bytes: Uint8Array): string {
   }
 }
 
-/** Like `textOfFile`, but bytes that are not text become replacement characters. */
+/** Like `decodeFile`, but bytes that are not text become replacement characters. */
 export function lenientTextOfFile(bytes: Uint8Array): string {
   return new TextDecoder(encodingOf(bytes)).decode(bytes);
 }

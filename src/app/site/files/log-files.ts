@@ -4,7 +4,7 @@ import type { TraceFile } from '#checks/traces/trace-file.ts';
 import { traceKind } from '#checks/traces/trace-kind.ts';
 import type { TraceNote } from '#checks/traces/trace-note.ts';
 import { UnpackError } from './compression.ts';
-import { lenientTextOfFile, textOfFile } from './file-text.ts';
+import { lenientTextOfFile, decodeFile } from './file-text.ts';
 import { fileKindOf } from './files.ts';
 
 export interface ChosenFile {
@@ -83,10 +83,10 @@ function isBinary(text: string): boolean {
   return 10 * (start.match(/\ufffd|(?![\t\n\r])\p{Cc}/gu)?.length ?? 0) > start.length;
 }
 
-/** Like `textOfFile`, but a server's log may contain bytes that are not UTF-8, such as binary keys. */
+/** Like `decodeFile`, but a server's log may contain bytes that are not UTF-8, such as binary keys. */
 export function textOfFileOrLog(bytes: Uint8Array): string {
   try {
-    return textOfFile(bytes);
+    return decodeFile(bytes);
   } catch (error) {
     const text = lenientTextOfFile(bytes);
     if (isBinary(text) || fileKindOf(text) !== 'trace' || traceKind(text) !== 'log') throw error;

@@ -34,7 +34,7 @@ export class Terminal {
   /** Executes lines until the input ends or a line is `quit`. `echo` prints each line, for input that was not typed. */
   async read(lines: AsyncIterable<string> | Iterable<string>, echo: boolean): Promise<void> {
     for await (const raw of lines) {
-      const line = raw.replace(/^\uFEFF/, '').trim();
+      const line = raw.trim();
       if (line === '' || line.startsWith('#')) continue;
       if (echo) this.write(`> ${line}`);
       if (/^(?:quit|exit)$/i.test(line)) return;

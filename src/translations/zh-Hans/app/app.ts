@@ -88,5 +88,7 @@ export const table = translate<typeof appStrings>('app', {
     badGzip: '无法解压这个 gzip 文件，它可能不完整或已损坏，请重新复制，或尝试用 gunzip 解压',
     packed: (format) => zh`文件是用 ${format} 打包的，请先解压`,
     notText: (line) => zh`第 ${line} 行：不是 UTF-8 文本，请将文件保存为 UTF-8 编码`,
+    nulCharacters:
+      '文件中含有 NUL 字符，说明它是二进制文件，或是没有字节顺序标记的 UTF-16 文件，请将它保存为 UTF-8 编码',
   },
 });

@@ -28,7 +28,7 @@ export const table = translate<typeof balancingStrings>('balancing', {
 
     tooLarge: (megabytes) => zh`配置超过了 ${megabytes} MB。请只保留需要的 upstream 或 backend。`,
     empty: '配置是空的。',
-    notText: '这不是文本文件。请使用 nginx 或 HAProxy 的配置。',
+    notText: '文件中含有 NUL 字符，说明它是二进制文件，或是没有字节顺序标记的 UTF-16 文件。请将配置保存为 UTF-8 编码。',
     noPool: '没有找到节点池。请提供 nginx 的“upstream”块，或者 HAProxy 的“backend”或“listen”配置段。',
     poolsElsewhere: '这里没有“upstream”块，它可能在这一行引入的文件中。请改用那个文件，或“nginx -T”的输出。',
     dumpWithoutPool:
