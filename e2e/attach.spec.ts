@@ -177,9 +177,9 @@ test('the Network drawer delivers a program’s held message, and Heal ends its 
   await button(page, 'Network').click();
   await lab.network.getByRole('button', { name: /^Deliver: tell .* from n0 to n2/ }).click();
   await expect(lab.message('tell from n0 to n2')).toHaveCount(0);
-  await button(page, 'All links, Loss: 0 %').click();
-  await button(page, '30 %').click();
-  await expect(lab.cluster).toContainText('30 % of messages are lost');
+  await button(page, 'All links, Loss: 0%').click();
+  await button(page, '30%').click();
+  await expect(lab.cluster).toContainText('30% of messages are lost');
   await lab.faults.getByRole('button', { name: 'Heal' }).click();
   await expect(page.locator('[data-part=network-faults]')).toHaveCount(0);
   const script = await page.evaluate(() => window.lab.trace().script);

@@ -92,7 +92,7 @@ test('a pasted file runs with a fault that was added by clicking, and the addres
     .fill('upstream app { server 10.0.0.1 weight=3; server 10.0.0.2; }');
   await button(page, 'Put this pool under load').click();
   await button(page, 'Figures').click();
-  await expect(page.getByRole('region', { name: 'Servers' }).getByRole('row')).toHaveText([/Share/, /75 %/, /25 %/]);
+  await expect(page.getByRole('region', { name: 'Servers' }).getByRole('row')).toHaveText([/Share/, /75%/, /25%/]);
   await button(page, 'Schedule a fault').click();
   await page.getByRole('combobox', { name: 'Fault' }).selectOption('Crash');
   await page.getByRole('textbox', { name: /^Start of the fault/ }).fill('1');

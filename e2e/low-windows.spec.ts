@@ -69,7 +69,7 @@ test('a lesson’s long title leaves its buttons in view on a phone', async ({ l
   await expect(buttons.last()).toBeInViewport({ ratio: 1 });
 });
 
-/** A 1440-pixel window at 200 % zoom, and a phone on its side. */
+/** A 1440-pixel window at 200% zoom, and a phone on its side. */
 const LOW_SIZES = [
   { width: 719, height: 445 },
   { width: 844, height: 390 },

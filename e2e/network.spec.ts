@@ -6,7 +6,7 @@ import { skipUnlessSampled } from './sampled.ts';
 /** Two Paxos proposers race, with ten messages in flight. */
 const DUEL =
   '#s=9.tshFHG1QwU7DMAz9lcpcg9SkdGU9TEKILwBOVQ9Z6m5haVKStDAh_h23dJUQk6Uofn5-z3YFvfx0AVjOOEUlNiy7YylF9APW7At673oX0AcoARhIpbCP7pIalN6uxffB-aGbkk6-Oa_jmcCD182jM0NnqZAx6I8yIIdSLF8xf2chbQ_UO2p5e3GdRdGfn0Z6oOQiTRk0OkSiDjocsYGylSYgAzSoonb2RXfohkjknLhH0o17lJRPaeuMcR-_A3tstKce8rBSnaCcVl6GWkWyyXBPZde2sz-jvujPD22k6crtVD7oEV_7BcnTCfIuyojP6MfZa1L-ZlXNqiqbFWipEBPFd5Yny65JRAk1nZyI1T0rCloUDUn7xBJP3HCgfs7Sv3h2I1ZcGY2WZEUiY2LzFV_9xM7mq5-SJ_wnOVOuWRHOr-HZgteM53SpQuF2IwuofwA&t=15&open=network';
-/** Raft with 30 % loss, a slow n1, a held vote, a lost AppendEntries and a pending disk sync. */
+/** Raft with 30% loss, a slow n1, a held vote, a lost AppendEntries and a pending disk sync. */
 const FAULTS =
   '#s=9.h_ztuk2RQW_bMAyF_4rBoTdmkOLEA3woUKDrKYcNW3cxclBsuhHqSJlIJw2K_fdRdlIUBmzw6fPTI9lAcr0AlmhxvbJmjY0tcWnR6CNppC2-Aw3Uio_htz9QHAXqlTEIe3JJduS0tmutj4n-RCGoezcwIbAk38qPm5rNENo9ta8_x5jGwweYyHUM9fRd-NDRGyD0cRjimdJ80PmkEVQeyDE9Jt_nW79aBBdYqYdeKEGtKTi4I--jfD9RukBdrRB2Ttq94hXCWe3jeZY7z68bJxRa5ay5BX7iS2hvcZmYtfGNP3iZHU7azBRqDpPCR3Vl-VNfki7XZKXJI3vxJ3o-XqXKTFqKoiF-UTpNTvO9Z-flKaaNTiSjWfyHzRabppr-ob8jsRStvR8mpDiOUrwVFra6LyWbb7g2pe4oDl0R7H0ov-gZNhWudGask1V1EZaY32Whe18srTlwZvLuYYjMRWnusuFSa9p1XdtTBdv_&t=20&open=at-627';
 
@@ -55,9 +55,9 @@ test('the table and a card set faults, which the stage names until they end', as
   expect(await lab.node('n1').boundingBox()).toEqual(place);
   await notice(lab).click();
   await expect(page).toHaveURL(/open=network/);
-  await button(lab, 'All links, Loss: 0 %').click();
-  await button(lab, '30 %').click();
-  await expect(button(lab, 'n2’s links, Loss: 30 %')).toHaveAttribute('data-state', 'inherited');
+  await button(lab, 'All links, Loss: 0%').click();
+  await button(lab, '30%').click();
+  await expect(button(lab, 'n2’s links, Loss: 30%')).toHaveAttribute('data-state', 'inherited');
 
   await button(lab, 'Change one server or link').click();
   await page.getByRole('menuitem', { name: /^n1/ }).click();
@@ -71,7 +71,7 @@ test('the table and a card set faults, which the stage names until they end', as
   await expect(page.getByRole('alert')).toContainText('with the smaller one first');
   await lab.press('0', 'Enter');
   await expect(button(lab, 'n3 → n1, Latency: 700–800 ms')).toBeFocused();
-  await expect(notice(lab)).toHaveText('30 % of messages are lost · n2’s links are slow · and 1 more');
+  await expect(notice(lab)).toHaveText('30% of messages are lost · n2’s links are slow · and 1 more');
   expect(await actions(lab)).toBe(3);
 
   await button(lab, 'Restore: n2’s links').click();

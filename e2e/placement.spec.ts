@@ -16,7 +16,7 @@ test('the page opens with its result on a laptop’s screen, and steps through c
   await page.setViewportSize({ width: 1366, height: 650 });
   await lab.openAt(10);
   await lab.press('p');
-  await expect(headline(page)).toHaveText('Adding n6 moves 17.5 % of the keys. Hash mod N moves 83.8 %.');
+  await expect(headline(page)).toHaveText('Adding n6 moves 17.5% of the keys. Hash mod N moves 83.8%.');
   for (const part of [headline(page), ring(page), view(page).getByRole('img', { name: /n3: 5,877/ })])
     await expect(part).toBeInViewport({ ratio: 0.99 });
   await button(page, 'Add a server').click();
@@ -34,7 +34,7 @@ test('the highlighted dots cover about the share of the keys that moved', async 
   await lab.prefer({ motion: 'reduced' });
   await lab.open('#placement');
   const share = 17.5;
-  await expect(ring(page)).toContainText(`${share} %`);
+  await expect(ring(page)).toContainText(`${share}%`);
   const canvas = ring(page).getByRole('img').first();
   const { width, height } = (await canvas.boundingBox())!;
   const { centre, radius, thickness } = geometryOf(width, height, { figure: { shape: 'scores' } });

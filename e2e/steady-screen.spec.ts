@@ -20,8 +20,8 @@ const WINDOWS = [
   { width: 390, height: 664, stage: 264 },
   { width: 683, height: 330, stage: 240 },
 ];
-/** A small laptop at 200 %, and the window that WCAG names for 400 %. */
-const ZOOMED = { '200 %': { width: 683, height: 330 }, '400 %': { width: 320, height: 256 } };
+/** A small laptop at 200%, and the window that WCAG names for 400%. */
+const ZOOMED = { '200%': { width: 683, height: 330 }, '400%': { width: 320, height: 256 } };
 
 async function finish(lab: Lab): Promise<void> {
   while (await lab.canGoOn()) await lab.goOn();
@@ -146,7 +146,7 @@ for (const [zoom, viewport] of Object.entries(ZOOMED))
   });
 
 test('long text scrolls behind a fade, and the next round starts at its top', async ({ lab, page }) => {
-  await page.setViewportSize(ZOOMED['200 %']);
+  await page.setViewportSize(ZOOMED['200%']);
   await lab.open('#/raft/figure-7');
   await lab.steps();
   await why(lab).click();

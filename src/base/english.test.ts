@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { capitalise, formatNumber, groupedQuantity, joinList, plural, quantity } from './english.ts';
+import { capitalise, formatNumber, groupedQuantity, joinList, percent, plural, quantity } from './english.ts';
 
 test('only a count of 1 takes the singular', () => {
   expect([0, 1, 2].map((count) => plural(count, 'is', 'are'))).toEqual(['are', 'is', 'are']);
@@ -32,4 +32,16 @@ test.each([[[]], [['a']], [['a', 'b']], [['a', 'b', 'c']]])('joinList agrees wit
 
 test('capitalise changes only the first letter', () => {
   expect([capitalise('the ZAB leader'), capitalise('')]).toEqual(['The ZAB leader', '']);
+});
+
+test('percent has one decimal below 10%, and never rounds a positive share to zero', () => {
+  expect([0, 0.0004, 0.025, 0.05, 0.174, 1].map((share) => percent(share))).toEqual([
+    '0%',
+    '<0.1%',
+    '2.5%',
+    '5%',
+    '17%',
+    '100%',
+  ]);
+  expect([percent(1 / 3, 2), percent(0.0001, 2), percent(0.004, 0)]).toEqual(['33.33%', '0.01%', '<1%']);
 });

@@ -33,6 +33,13 @@ function roundToThousandths(value: number): number {
   return Math.round(Number(`${digits}e${Number(exponent) + 3}`)) / 1_000;
 }
 
+/** '17%', '2.5%' or '<0.1%' for a share from 0 to 1. Trailing zeros are dropped. Chinese writes percentages the same way. */
+export function percent(share: number, decimals = share < 0.1 ? 1 : 0): string {
+  const scale = 10 ** decimals;
+  const rounded = Math.round(share * (100 * scale)) / scale;
+  return rounded === 0 && share > 0 ? `<${1 / scale}%` : `${rounded}%`;
+}
+
 /** 'a, b and c', or 'a, b or c'. An empty list gives ''. */
 export function joinList(items: readonly (string | number)[], conjunction: 'and' | 'or' = 'and'): string {
   return items.length < 2 ? items.join() : `${items.slice(0, -1).join(', ')} ${conjunction} ${items.at(-1)}`;

@@ -1,4 +1,5 @@
 /** The speed, memory use and balance of every placement scheme. */
+import { percent } from '#base/english.ts';
 import { FIXED_LANGUAGE } from '#model/language.ts';
 import { built } from '#placement/build.ts';
 import { balanceOf, disruptionOf, type Assigned } from '#placement/measures.ts';
@@ -87,10 +88,10 @@ function rowOf(scheme: Scheme, count: number): readonly string[] {
     placement.probes(KEYS.slice(0, 1000)).toFixed(1),
     maxOverMean.toFixed(3),
     cv.toFixed(4),
-    percent(joined.share),
-    percent(joined.least),
-    percent(left.share),
-    percent(left.least),
+    percent(joined.share, 2),
+    percent(joined.least, 2),
+    percent(left.share, 2),
+    percent(left.least, 2),
   ];
 }
 
@@ -106,8 +107,4 @@ function timed<T>(work: () => T): readonly [result: T, seconds: number] {
   const start = performance.now();
   const result = work();
   return [result, (performance.now() - start) / 1000];
-}
-
-function percent(share: number): string {
-  return `${(100 * share).toFixed(2)} %`;
 }

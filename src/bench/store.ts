@@ -4,7 +4,7 @@ import type { Scenario } from '#model/trace.ts';
 import { figure, medianOf, type Result } from './figures.ts';
 import { costIn } from './load.ts';
 
-/** Without the parts of the latency, the run takes 550,000. Measuring them and modelling zones may add less than 10 %. */
+/** Without the parts of the latency, the run takes 550,000. Measuring them and modelling zones may add less than 10%. */
 const MOST_RAFT_EVENTS = 600_000;
 const MOST_MEGABYTES = 150;
 const RAFT_WARM_UP_ROUNDS = 4;

@@ -5,7 +5,7 @@ export interface MeasureOptions extends Omit<RunOptions, 'until' | 'events'> {
   /** A ready-made design of the store. It replaces the scenario's settings, except for its load. */
   readonly design?: string | undefined;
   /**
-   * Requests per second in an open loop. If nothing gives a load, the balancer gets 70 % of its servers' capacity, and the
+   * Requests per second in an open loop. If nothing gives a load, the balancer gets 70% of its servers' capacity, and the
    * store gets a closed loop of 1,000 users.
    */
   readonly rate?: number | undefined;
@@ -21,7 +21,7 @@ export interface MeasureOptions extends Omit<RunOptions, 'until' | 'events'> {
   readonly buckets?: boolean | undefined;
 }
 
-/** Percentiles are exact below 2,048 ms, and within 0.1 % above that. */
+/** Percentiles are exact below 2,048 ms, and within 0.1% above that. */
 export type Latency = { readonly [figure in 'mean' | 'p50' | 'p90' | 'p95' | 'p99' | 'max']: number };
 
 export interface RequestCounts {

@@ -60,7 +60,7 @@ const CHECKS = {
     'dynamo-2',
   ],
   oneRead: [(id) => place(id, SIX).placement.probes(KEYS) === 1, 'ring'],
-  // 21 probes give ε = 0.05, and 200 keys per server add up to three standard deviations of 7 %.
+  // 21 probes give ε = 0.05, and 200 keys per server add up to three standard deviations of 7%.
   lowPeak: [(id) => peak(id, newMembers([], 20)) < 1.05 * 1.21, 'seed-ring-clockwise'],
   boundedLoad: [
     (id) =>

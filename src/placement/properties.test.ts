@@ -57,7 +57,7 @@ describe('from n members to n + 1', () => {
     );
   });
 
-  test('MD5 modulo n matches the measured results, such as 99.04 % of 100,000 keys moving from 100 to 101', () => {
+  test('MD5 modulo n matches the measured results, such as 99.04% of 100,000 keys moving from 100 to 101', () => {
     const digests = Array.from({ length: 100_000 }, (_, i) => md5(`key-${i}`));
     for (const [from, to, share] of [
       [100, 101, 0.9904],

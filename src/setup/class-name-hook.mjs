@@ -1,5 +1,5 @@
 // A module hook that undoes one step of tsx, which redefines the `name` of every class. V8 then takes a slow path for
-// each `new`, and a simulation needs about 40 % more time than it does in the built package.
+// each `new`, and a simulation needs about 40% more time than it does in the built package.
 import { loadText } from './text-hook.mjs';
 
 const NAMING = /static\{__name\(this,"\w+"\)\}/g;

@@ -145,8 +145,8 @@ describe('agreement with theory', () => {
     expect(Math.round(run.intendedLatency!.mean)).toBe(57);
   });
 
-  // At 80 % load the mean of n requests has a relative standard error of 9 / √n, which is 0.8 % for these four hours.
-  describe('M/M/1 at 80 % load with 10 ms of work', { tags: 'slow' }, () => {
+  // At 80% load the mean of n requests has a relative standard error of 9 / √n, which is 0.8% for these four hours.
+  describe('M/M/1 at 80% load with 10 ms of work', { tags: 'slow' }, () => {
     const SEEDS = [1, 2, 3, 4, 5, 6, 7, 8];
     const sampled = sample('M/M/1', SEEDS, { oneIn: 100 });
     const config = { rate: 80, serviceTime: 10, serviceDistribution: 'exponential' };
@@ -159,7 +159,7 @@ describe('agreement with theory', () => {
     });
 
     // Fewer runs vary too much for this tolerance.
-    test.runIf(sampled.length === SEEDS.length)('has a mean and a p99 within 5 % of theory (only in test:full)', () => {
+    test.runIf(sampled.length === SEEDS.length)('has a mean and a p99 within 5% of theory (only in test:full)', () => {
       const { mean, p99 } = summarise(mergeHistograms(SEEDS.map((seed) => halfHour(seed).histogram)))!;
       expect(Math.abs(mean / 50 - 1)).toBeLessThan(0.05);
       expect(Math.abs(p99 / (50 * Math.log(100)) - 1)).toBeLessThan(0.05);

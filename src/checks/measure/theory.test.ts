@@ -20,7 +20,7 @@ test.each([
 test.each([
   [0, 5.5],
   [4, 23.5],
-])('Pollaczek–Khinchine at 90 %% load with a variation of %i gives %f, and no p99', (variation, mean) => {
+])('Pollaczek–Khinchine at 90%% load with a variation of %i gives %f, and no p99', (variation, mean) => {
   expect(predict({ ...UNIT, variation }, 900)).toEqual({ rate: 900, mean: expect.closeTo(mean, 9), p99: null });
 });
 

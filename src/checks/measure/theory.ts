@@ -61,7 +61,7 @@ function tailTime(workers: number, offered: number, waits: number, share: number
   return high;
 }
 
-/** The curve from no load to 99 % of the capacity. */
+/** The curve from no load to 99% of the capacity. */
 export function theoryCurve(model: QueueModel): TheoryCurve {
   const { workers, variation } = model;
   const capacity = capacityOf(model);

@@ -44,7 +44,7 @@ test('the text names the loop, the warm-up and the errors beside the latency', a
   expect([code, progress]).toEqual([0, ['measured 1 of 3 s', 'measured 2 of 3 s', 'measured 3 of 3 s', null]]);
   expect(out.replace(/^(checksum|link) .*\n/gm, '')).toMatchInlineSnapshot(`
     "Loaded server: open loop, 10 requests per second; 3 s including a warm-up of 1 s; seed 1
-    result      s1 has been down for 1.1 s, and 6 requests (20 %) timed out.
+    result      s1 has been down for 1.1 s, and 6 requests (20%) timed out.
                 Throughput was 5 per second under a load of 10, with a p99 of 20 ms.
     requests    30 begun: 20 ok, 0 refused, 0 failed, 6 timed out, 4 still open
     throughput  5 successful requests per second
@@ -76,7 +76,7 @@ test('the JSON has the same numbers as the library, and its link repeats the run
   expect(await json(`--scenario ${link}`)).toEqual({ ...result, link });
 });
 
-test('without a load, the servers are 70 % busy', async () => {
+test('without a load, the servers are 70% busy', async () => {
   expect((await json('--for 1s')).load).toMatchObject({ loop: 'open', rate: 35 });
 });
 

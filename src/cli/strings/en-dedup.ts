@@ -1,4 +1,4 @@
-import { formatNumber, groupedQuantity } from '#base/english.ts';
+import { formatNumber, groupedQuantity, percent } from '#base/english.ts';
 
 const UNITS = ['B', 'kB', 'MB', 'GB', 'TB'];
 
@@ -7,8 +7,8 @@ function size(bytes: number): string {
   return `${Number((bytes / 1_000 ** unit).toFixed(1))} ${UNITS[unit]}`;
 }
 
-/** Rounds down, so that 100% means all of it. */
-const percent = (part: number, whole: number): string => `${Math.floor((1_000 * part) / whole) / 10}%`;
+/** It rounds down, so that 100% means all. */
+const partOf = (part: number, whole: number): string => percent(Math.floor((1_000 * part) / whole) / 1_000, 1);
 
 export const dedupEnglish = {
   noPaths: 'give at least one file or folder, as in: dedup old.tar new.tar',
@@ -17,7 +17,7 @@ export const dedupEnglish = {
   listing: (files: number) => `Listing files: ${formatNumber(files)}`,
   reading: (file: number, files: number, bytes: number, total: number | null) =>
     `File ${formatNumber(file)} of ${formatNumber(files)}: ${size(bytes)}${
-      total === null || bytes > total ? '' : ` of ${size(total)} (${percent(bytes, total)})`
+      total === null || bytes > total ? '' : ` of ${size(total)} (${partOf(bytes, total)})`
     }`,
   heads: ['bytes', 'chunks', 'new chunks', 'new bytes', 'file'],
   number: formatNumber,
@@ -28,5 +28,5 @@ export const dedupEnglish = {
   summary: (chunker: string, files: number, bytes: number, newBytes: number) =>
     bytes === 0
       ? `There is no data in ${groupedQuantity(files, 'file')}.`
-      : `With ${chunker}, a store would keep ${size(newBytes)} of the ${size(bytes)} in ${groupedQuantity(files, 'file')} before compression, saving ${percent(bytes - newBytes, bytes)}.`,
+      : `With ${chunker}, a store would keep ${size(newBytes)} of the ${size(bytes)} in ${groupedQuantity(files, 'file')} before compression, saving ${partOf(bytes - newBytes, bytes)}.`,
 };

@@ -1,8 +1,6 @@
 /** The command line's texts for measured runs. They are loaded only by the commands that measure. */
-import { formatNumber, groupedQuantity, joinList } from '#base/english.ts';
+import { formatNumber, groupedQuantity, joinList, percent } from '#base/english.ts';
 import type { Latency, RequestCounts } from '#library/measure-types.ts';
-
-const percent = (share: number) => (share > 0 && share < 0.001 ? '<0.1%' : `${Math.round(share * 1_000) / 10}%`);
 
 const figures = (latency: Latency) =>
   `${(['mean', 'p50', 'p95', 'p99', 'max'] as const).map((name) => `${name} ${formatNumber(latency[name])}`).join(', ')} ms`;
@@ -48,12 +46,12 @@ export const measureEnglish = {
       .join(', ')}${sent === begun ? '' : `; ${groupedQuantity(sent, 'attempt')}`}`,
   throughput: (rate: number) => `${groupedQuantity(rate, 'successful request')} per second`,
   latency: (latency: Latency, errors: number) =>
-    `${figures(latency)} (${errors === 0 ? 'no errors' : `leaves out the ${percent(errors)} of requests that did not succeed`})`,
+    `${figures(latency)} (${errors === 0 ? 'no errors' : `leaves out the ${percent(errors, 1)} of requests that did not succeed`})`,
   intendedLatency: (latency: Latency) => `${figures(latency)} (from when each request should have been sent)`,
   noLatency: 'none, because no request succeeded after the warm-up',
   unguaranteed: (properties: readonly string[]) => `${joinList(properties)} (not guaranteed)`,
   checksum: (checksum: string, events: number) => `${checksum} after ${groupedQuantity(events, 'event')}`,
-  percent,
+  percent: (share: number) => percent(share, 1),
   serverHeads: ['server', 'busy', 'served', 'wasted', 'rejected', 'mean queue'],
   failedHead: 'failed',
   health: (shown: readonly string[], all: number) =>

@@ -1,3 +1,4 @@
+import { percent } from '#base/english.ts';
 import type { MoveDocument, PlaceDocument } from '#cli/documents.ts';
 import type { Loss } from '#placement/copies.ts';
 import type { Measures } from '#placement/measures.ts';
@@ -5,14 +6,13 @@ import type { Measures } from '#placement/measures.ts';
 /** An entry NAME:N of a node list. */
 type Numbered = Readonly<{ flag: string; entry: string; name: string; number: number }>;
 
-const percent = (share: number): string => `${(100 * share).toFixed(2)} %`;
 const count = (number: number, noun: string): string => `${number} ${noun}${number === 1 ? '' : 's'}`;
 const who = (name: string | null): string => name ?? 'none';
 
 export const placeEnglish = {
   move: {
     step: (from: string | null, to: string | null) => `${who(from)} -> ${who(to)}`,
-    copies: (share: number) => `Counting every replica, ${percent(share)} of the copies move.`,
+    copies: (share: number) => `Counting every replica, ${percent(share, 2)} of the copies move.`,
     owners: (moved: number, keys: number) => `The owner changes for ${moved} of ${count(keys, 'key')}.`,
     answer: (
       scheme: string,
@@ -23,14 +23,14 @@ export const placeEnglish = {
       modulo: number,
       survivors: number,
     ) =>
-      `${scheme} moves ${moved} of ${count(keys, 'key')}, ${percent(share)}; the minimum for a load proportional to weight is ${percent(least)}, and hash % n would move ${percent(modulo)}; ${survivors} moved away from a node that is still in service`,
+      `${scheme} moves ${moved} of ${count(keys, 'key')}, ${percent(share, 2)}; the minimum for a load proportional to weight is ${percent(least, 2)}, and hash % n would move ${percent(modulo, 2)}; ${survivors} moved away from a node that is still in service`,
   },
   givenRing: (size: number, nodes: string, after: string = nodes) =>
     `On this ring of size ${size}, a key goes to the first node at or after its position.\nNodes: ${nodes}\n${after === nodes ? '' : `After: ${after}\n`}`,
   at: (position: number) => `at ${position}`,
   hashedPositions: 'the nodes and keys are hashed; if their numbers are positions on the ring, add --ring-size N',
   nobody: 'none',
-  load: (keys: number, share: number) => `${count(keys, 'key')}, ${percent(share)}`,
+  load: (keys: number, share: number) => `${count(keys, 'key')}, ${percent(share, 2)}`,
   owns: (load: string) => `owns ${load}`,
   stores: (load: string) => `stores ${load}`,
   partition: (partition: number) => `partition ${partition}`,

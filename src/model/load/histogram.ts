@@ -1,6 +1,6 @@
 /**
  * Latency histograms in the style of HdrHistogram. Latencies below 2,048 ms are exact, and longer ones are rounded down
- * by less than 0.1 %. The mean and the maximum are always exact. Percentiles cannot be averaged, so merge histograms first.
+ * by less than 0.1%. The mean and the maximum are always exact. Percentiles cannot be averaged, so merge histograms first.
  */
 import type { Histogram, LatencySummary } from './load.ts';
 import type { Millis } from '#model/protocol.ts';

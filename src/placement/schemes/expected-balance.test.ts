@@ -37,7 +37,7 @@ function efficiencyOf(placement: Placement, copies: number): number {
 }
 
 // Maglev, NSDI 2016, §5.3. The largest of 1,000 random shares varies a lot, so the tolerance is wide.
-test('in a table of 65,537, the largest share is about 29.7 % above the mean on a ring, and 49.5 % with rendezvous', () => {
+test('in a table of 65,537, the largest share is about 29.7% above the mean on a ring, and 49.5% with rendezvous', () => {
   const [members, size] = [nodes(1000, 'backend-'), 65_537];
   const { figure } = place('ring', members, { points: 1000 });
   if (figure.shape !== 'ring') throw new Error('no ring');

@@ -180,7 +180,7 @@ describe('Maglev', () => {
   });
 
   test(
-    '1,000 backends have 65 or 66 of 65,537 slots; one that fails changes about 0.68 % of all, ten 3.30 %, fifty 8.25 %',
+    '1,000 backends have 65 or 66 of 65,537 slots; one that fails changes about 0.68% of all, ten 3.30%, fifty 8.25%',
     { tags: 'slow' },
     () => {
       // These figures were measured with the backends in numerical order, whereas Envoy would sort them as text.

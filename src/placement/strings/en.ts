@@ -101,7 +101,7 @@ const steps: { readonly [step: string]: (params: Params) => string } = {
   wrap: ({ value }) =>
     `There is no virtual node after ${String(value)}, so the search wraps around to the start of the ring.`,
   probe: ({ probe, value, member, gap }) =>
-    `Probe ${String(probe)} lands at ${String(value)}. The next point belongs to ${String(member)} and is ${(100 * Number(gap)).toPrecision(3)} % of the ring away.`,
+    `Probe ${String(probe)} lands at ${String(value)}. The next point belongs to ${String(member)} and is ${(100 * Number(gap)).toPrecision(3)}% of the ring away.`,
   'nearest-probe': ({ value }) => `The probe at ${String(value)} is closest to a point.`,
   full: ({ member, load, most }) =>
     `${String(member)} is full (${String(load)} of at most ${String(most)} keys), so the next server is tried.`,

@@ -41,7 +41,7 @@ test('acquiring a free lock takes one round trip to all five masters, succeeds o
   expect(played.observed.beliefs[0]!.token).toBeNull();
 });
 
-test('a 10 s TTL leaves 9778 ms of validity after 120 ms and 1 % drift', () => {
+test('a 10 s TTL leaves 9778 ms of validity after 120 ms and 1% drift', () => {
   const played = play('0 latency 60ms\n500 request c1 lock x', { ttl: 10_000, drift: 1, answerTimeout: 200 });
   expect(notes(played, 'try-succeeds')[0]!.with).toMatchObject({ elapsed: 120, drift: 102, validity: 9_778 });
 });
@@ -60,7 +60,7 @@ test('in sequential mode a late reply is ignored, a holder extends its lock, and
   expect([grants(played), played.violated]).toEqual([[['c1', 680, undefined, undefined]], []]);
 });
 
-test('a 1 % drift allowance is too small if the client is 1 % slow and the masters 1 % fast, but 2 % is enough', () => {
+test('a 1% drift allowance is too small if the client is 1% slow and the masters 1% fast, but 2% is enough', () => {
   const fast = ['n1', 'n2', 'n3', 'n4', 'n5'].map((id) => `400 clock ${id} rate 1.01`);
   const plan = [...fast, '400 clock c1 rate 0.99', '500 request c1 lock x'].join('\n');
   expect(play(plan, { drift: 1 }).violated).toContain('LeaseInside');

@@ -14,7 +14,7 @@ import { storeScenario } from './scenarios/scenarios.ts';
 
 describe('queueing theory', () => {
   // Both runs have the same arrivals and service times. The load generator's tests compare the bare server with theory.
-  test('one copy at 80 % load has the latency of an M/M/1 queue', () => {
+  test('one copy at 80% load has the latency of an M/M/1 queue', () => {
     const load = { rate: 80, serviceTime: 10, serviceDistribution: 'exponential', startAfter: 500 };
     const single = { shards: 1, copies: 1, routers: 1, linger: 0, diskLatency: 0, routerTimeout: 5_000 };
     const { latency } = measureStore(storeScenario({ ...single, ...load }, '0ms latency 0ms'), 30_000);
@@ -32,7 +32,7 @@ describe('queueing theory', () => {
 /** Shards are four times slower here, so that a quarter of the requests saturate them. */
 const SLOW = { serviceTime: 4 };
 
-// A store is full when its busiest shard is. Among six shards, the hot key k1 (13 %) happens to have only cold
+// A store is full when its busiest shard is. Among six shards, the hot key k1 (13%) happens to have only cold
 // neighbours with hash sharding, which therefore gains more than the other schemes.
 const GAINS = [
   ['hash', 1.84],

@@ -87,6 +87,6 @@ export const loadedServer: ProtocolPlugin = pluginWithDefaults<State, LoadMessag
     gauges: (state, clock) => (state.kind === 'server' ? workGauges(state, clock) : null),
     queueModel: (scenario) => queueModelOf(scenario, { servers: scenario.servers.length, hops: 2, caveats: [] }),
     experiments: [{ id: 'steady', scenario: loadedScenario({ rate: 30 }), until: 10_000 }],
-    titles: inEachLanguage(() => ({ steady: { title: 'Steady load', watch: 'One server is 60 % busy.' } })),
+    titles: inEachLanguage(() => ({ steady: { title: 'Steady load', watch: 'One server is 60% busy.' } })),
   }),
 });

@@ -268,7 +268,7 @@ sweep(RUNS)(
   },
 );
 
-const percent = (share: number) => `${Math.round(share * 100)} %`;
+const percent = (share: number) => `${Math.round(share * 100)}%`;
 const paneStats = (evidence: PlacementEvidence) =>
   new StatsCalculator(() => 0).computeStats({ plan: planOf(evidence), at: 1, follow: null }) as readonly [
     PlacementStats,

@@ -21,8 +21,8 @@ const applyAll = (start: World, choices: readonly Choice[]): World =>
   choices.reduce((world, choice) => apply(plugin.protocol, scenario, world, choice, 0).world, start);
 
 test.each([
-  ['loss 30%', ['30 % of messages are lost']],
-  ['duplication 0.01%', ['0.01 % of messages are duplicated']],
+  ['loss 30%', ['30% of messages are lost']],
+  ['duplication 0.01%', ['0.01% of messages are duplicated']],
   ['latency 100-200ms', ['messages take 100–200 ms']],
   ['reorder on', ['messages can overtake each other']],
   ['clock n2 rate 4', ['n2’s clock runs at 4× speed']],
@@ -31,7 +31,7 @@ test.each([
   ['slow n2-n1,n2-n3,n2-n4,n4-n1,n4-n3,n1-n3 90ms', ['messages between servers are slow']],
   ['slow n2-n1,n2-n3 90ms', ['n2’s messages to and from n1 and n3 are slow']],
   ['slow n1>n2 90ms; slow n2>n1 1ms', ['messages from n1 to n2 are slow', 'messages from n2 to n1 take 1 ms']],
-  ['lossy c1-n1 50%', ['50 % of messages between c1 and n1 are lost']],
+  ['lossy c1-n1 50%', ['50% of messages between c1 and n1 are lost']],
   ['hold n2>n1,n3>n1', ['messages from n2 and n3 to n1 are held']],
   ['cut n1-n2; lossy n1-n3 0%; slow n1-n4 8-20ms; clock n1 rate 1', []],
 ])('the faults of “%s” are named, and their choices end them', (lines, names) => {

@@ -169,7 +169,7 @@ test('a fault directly after a repair is another round', async () => {
 });
 
 test.each([
-  [['lossy n1-n2 100%', 'heal'], 'No link is cut or held now, but 100 % of messages between n1 and n2 are lost.'],
+  [['lossy n1-n2 100%', 'heal'], 'No link is cut or held now, but 100% of messages between n1 and n2 are lost.'],
   [['loss 30%', 'heal', 'loss 0%'], 'The network is whole again.'],
 ])('the plan %j says whether the network is whole', async (lines, sentence) => {
   const lab = await open(['cut n1-n3', ...lines]);

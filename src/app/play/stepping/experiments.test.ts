@@ -128,7 +128,7 @@ test('Try this ends the faults that a run was started with, and the conclusion a
   const lab = await idleLab(raft, { ...scenario, network: { ...scenario.network, loss: 1, latency: [900, 900] } });
   const blocked = await finish(lab);
   expect(blocked.conclusion.rank).toBe('blocked');
-  expect(blocked.conclusion.facts[0]!.text).toBe('Faults remain: 100 % of messages are lost; messages take 900 ms.');
+  expect(blocked.conclusion.facts[0]!.text).toBe('Faults remain: 100% of messages are lost; messages take 900 ms.');
   const [repair] = experimentsAfter(lab.store.getState().branch, blocked, 'en');
   expect(repair!.label).toBe('Restore the network');
   await startExperiment(lab, repair!);

@@ -8,7 +8,7 @@ const call = (line: string) => commandLine(`${line} --keys k`, { files });
 const place = async (line: string) => JSON.parse((await call(`place ${line} --json`)).out) as PlaceDocument;
 const move = async (line: string) => JSON.parse((await call(`move ${line} --json`)).out) as MoveDocument;
 
-test('a ring with even owners can store 75, 25, 75 and 25 % of the keys', async () => {
+test('a ring with even owners can store 75, 25, 75 and 25% of the keys', async () => {
   const { loads, copies } = await place(
     'cassandra --nodes a,b,c,d --racks a=r1,b=r1,c=r2,d=r2 --replicas 2 --set allocation=even',
   );

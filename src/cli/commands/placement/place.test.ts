@@ -162,8 +162,8 @@ describe('place', () => {
         'beta   b a',
         '" a"   b a',
         '',
-        'a  owns 1 key, 33.33 %   stores 3 keys, 100.00 %',
-        'b  owns 2 keys, 66.67 %  stores 3 keys, 100.00 %',
+        'a  owns 1 key, 33.33%   stores 3 keys, 100%',
+        'b  owns 2 keys, 66.67%  stores 3 keys, 100%',
         '',
         'stored copies: max/mean 1.000',
         'owners: max/mean 1.333, coefficient of variation 0.3333, efficiency 0.750; 0 bytes, 1 probe per lookup',
@@ -213,10 +213,10 @@ describe('move', () => {
   test('the text report lists the keys, the pairs of nodes and a summary', async () => {
     const { out } = await call('move seed-md5 --from a,b --to a,b,c --keys keys.txt');
     expect(out).toMatch(
-      /^(?:\w+ +[ab] -> [abc]\n)+\n(?:[ab] -> [abc] {2}\d\n)+\nseed-md5 moves \d of 3 keys, [\d.]+ %; the minimum for a load proportional to weight is 33\.33 %, and hash % n would move 66\.67 %; \d moved away from a node that is still in service\n$/,
+      /^(?:\w+ +[ab] -> [abc]\n)+\n(?:[ab] -> [abc] {2}\d\n)+\nseed-md5 moves \d of 3 keys, [\d.]+%; the minimum for a load proportional to weight is 33\.33%, and hash % n would move 66\.67%; \d moved away from a node that is still in service\n$/,
     );
     expect((await call('move mod --from a --to a --keys -')).out).toBe(
-      'mod moves 0 of 2 keys, 0.00 %; the minimum for a load proportional to weight is 0.00 %, and hash % n would move 0.00 %; 0 moved away from a node that is still in service\n',
+      'mod moves 0 of 2 keys, 0%; the minimum for a load proportional to weight is 0%, and hash % n would move 0%; 0 moved away from a node that is still in service\n',
     );
   });
 });

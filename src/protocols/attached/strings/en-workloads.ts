@@ -105,7 +105,7 @@ export const workloadProperties = propertyTexts<PropertyParams>(
     Availability: ({ op, server, ok, of, required }) =>
       required === 100
         ? `${op}, a request to ${server}, did not succeed, but every operation must.`
-        : `${ok} of ${quantity(of, 'operation')} succeeded, but ${required} % are required. The first unsuccessful one was ${op}, a request to ${server}.`,
+        : `${ok} of ${quantity(of, 'operation')} succeeded, but ${required}% are required. The first unsuccessful one was ${op}, a request to ${server}.`,
     KeepsRunning: ({ node, how, lastLines }) =>
       `The process of ${node} exited unexpectedly with ${how}.${lastLines.length === 0 ? '' : ` Its last output was: ${lastLines.map(shrunk).join(' | ')}`}`,
   },

@@ -34,7 +34,7 @@ describe('overload', () => {
     ['least_conn; server a weight=5; server b; server c;', 150],
     ['hash $host; server a; server b;', 50],
     ['server a; server b; server c down;', 100],
-  ])('the default rate for %s is 70 %% of %i per second', (upstream, capacity) => {
+  ])('the default rate for %s is 70%% of %i per second', (upstream, capacity) => {
     expect(setupFor(plugin, withFile(nginx(upstream), {})).scenario.config['rate']).toBeCloseTo(0.7 * capacity);
   });
 

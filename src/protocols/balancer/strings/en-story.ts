@@ -9,5 +9,5 @@ export const balancerStoryStrings = defineStrings('balancerStory', {
   works: (node: NodeId, request: NamedRequest, takes: number) =>
     `${node} starts work on ${requestName(request)}, which takes ${formatNumber(Math.round(takes))} ms.`,
   setsFault: (node: NodeId, percent: number) =>
-    percent === 0 ? `${node} serves all requests normally again.` : `${node} now fails ${percent} % of its requests.`,
+    percent === 0 ? `${node} serves all requests normally again.` : `${node} now fails ${percent}% of its requests.`,
 });

@@ -23,7 +23,7 @@ const notes = noteTexts<ServerNoteParams>({
       ? `${node} stops failing
         It serves all requests normally again.`
       : `${node} starts failing
-        For ${percent} % of the requests and HTTP health checks, it ${describeFailure(mode)}.`,
+        For ${percent}% of the requests and HTTP health checks, it ${describeFailure(mode)}.`,
   'fails-request': ({ id, mode }, node) => `${node} fails ${id}
     It does no work, and ${describeFailure(mode)}.`,
 });
@@ -31,7 +31,7 @@ const notes = noteTexts<ServerNoteParams>({
 const properties = propertyTexts<Omit<SystemPropertyParams, 'RequestsSucceed'>>(
   {
     RecoversAfterOverload: `Recovery after overload
-      Once there has been no fault for ${RECOVERY_MS / 1_000} s and the load is below ${MAX_LOAD * 100} % of the capacity, most requests succeed again.`,
+      Once there has been no fault for ${RECOVERY_MS / 1_000} s and the load is below ${MAX_LOAD * 100}% of the capacity, most requests succeed again.`,
   },
   {
     RecoversAfterOverload: ({ ok, ended }) =>

@@ -25,7 +25,7 @@ export const experimentStrings = defineStrings(
     ramp: `A ramp past the capacity
       The load rises to 200 requests per second, but the servers can handle only 150. Soon every response arrives too late.`,
     'single-queue': `One queue against theory (M/M/1)
-      One server takes 10 ms on average and is 80 % busy. Theory predicts a mean of 50 ms, which longer runs approach.`,
+      One server takes 10 ms on average and is 80% busy. Theory predicts a mean of 50 ms, which longer runs approach.`,
     'slow-server/main': `Round robin
       The servers take turns, whatever their load.`,
     'retry-storm/main': `No cure
@@ -55,7 +55,7 @@ export const experimentStrings = defineStrings(
     backoff: `Backoff with jitter
       Users wait a random time before each retry. They still send as many.`,
     'retry-budget': `Retry budget
-      Retries may add at most 10 % to the load.`,
+      Retries may add at most 10% to the load.`,
     'bounded-queue': `Bounded queues
       A server refuses a request at once if 10 are already waiting.`,
     'newest-first': `Newest first, with deadlines

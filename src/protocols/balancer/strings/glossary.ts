@@ -32,7 +32,7 @@ const en = glossary({
   'load shedding': 'Rejecting some requests quickly so that the others can be served in time.',
   'herding, herd': 'Many requests go to the same server because an old report said that it was idle.',
   'service time': 'How long a server works on a request, without the time that the request waits in the queue.',
-  'tail latency, p99': 'The latency of the slowest requests. 99 % of the requests are at least as fast as p99.',
+  'tail latency, p99': 'The latency of the slowest requests. 99% of the requests are at least as fast as p99.',
   'open loop, closed loop':
     'In an open loop, requests arrive whatever happens to earlier ones. In a closed loop, each user waits for a response first.',
   'coordinated omission':

@@ -37,7 +37,7 @@ export const balancerViewStrings = defineStrings('balancer-view', {
   },
   weight: (weight: number) => `weight ${weight}`,
   backup: 'backup',
-  fails: (percent: number) => (percent === 100 ? 'failing' : `fails ${percent} %`),
+  fails: (percent: number) => (percent === 100 ? 'failing' : `fails ${percent}%`),
   reported: (load: number) => `last reported load: ${load}`,
   queues: 'Queues',
   row: (server: string, working: number, waiting: number, received: number, tags: readonly string[]) =>

@@ -5,8 +5,6 @@ import { list } from '#protocols/shared/kit/strings/en-phrases.ts';
 
 export const itOrThem = (items: readonly unknown[]) => plural(items.length, 'it', 'them');
 
-export const percent = (share: number) => `${Math.round(share * 1_000) / 10}%`;
-
 /** Describes the value that a write stores. */
 export const writtenValue = (value: string | null) => (value === null ? 'a deletion' : `“${value}”`);
 

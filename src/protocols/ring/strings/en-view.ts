@@ -1,12 +1,11 @@
 /** English labels for nodes, messages and panels. */
-import { plural, quantity } from '#base/english.ts';
+import { percent, plural, quantity } from '#base/english.ts';
 import type { RingKey } from '#model/panels/panels.ts';
 import { commandText } from '#protocols/ring/node/commands.ts';
 import { answerOf, type Item } from '#protocols/shared/conflicts/node/items.ts';
 import { versionOf } from '#protocols/ring/node/membership.ts';
 import type { MessageOf, Request } from '#protocols/ring/node/state.ts';
 import { list } from '#protocols/shared/kit/strings/en-phrases.ts';
-import { percent } from './en-phrases.ts';
 
 type Nodes = readonly string[];
 
@@ -63,9 +62,9 @@ export const englishView = {
     title: 'Keys on each server',
     empty: 'No server is on the ring.',
     owner: (node: string, status: string, share: number, keys: number) =>
-      `${node}, ${status}: primary owner of ${percent(share)} of the ring, with ${quantity(keys, 'key')} on its disk`,
+      `${node}, ${status}: primary owner of ${percent(share, 1)} of the ring, with ${quantity(keys, 'key')} on its disk`,
     arc: (share: number, natural: Nodes, future: Nodes | null, others: Nodes) =>
-      `${percent(share)} of the ring, stored by ${list(natural)}${future === null ? '' : `; soon by ${list(future)}`}${others.length === 0 ? '' : `; ${list(others)} ${plural(others.length, 'does', 'do')} not know this yet`}`,
+      `${percent(share, 1)} of the ring, stored by ${list(natural)}${future === null ? '' : `; soon by ${list(future)}`}${others.length === 0 ? '' : `; ${list(others)} ${plural(others.length, 'does', 'do')} not know this yet`}`,
     key: (key: string, state: RingKey['state'], servers: Nodes, hinted: Nodes) =>
       `${key}, stored by ${list(servers)}: ${
         {
@@ -183,9 +182,9 @@ export const englishView = {
     title: 'Staleness of reads',
     empty: 'Nothing has been read yet.',
     measured: (reads: number, stale: number) =>
-      `${stale} of ${quantity(reads, 'read')} missed a write that was acknowledged before the read began: ${percent(stale / reads)}.`,
+      `${stale} of ${quantity(reads, 'read')} missed a write that was acknowledged before the read began: ${percent(stale / reads, 1)}.`,
     within: (k: number, count: number, reads: number, theory: number) =>
-      `${percent(count / reads)} of the reads returned ${k === 1 ? 'the latest version' : `one of the latest ${k} versions`}. If writes reached only W random servers, it would be ${percent(theory)}.`,
+      `${percent(count / reads, 1)} of the reads returned ${k === 1 ? 'the latest version' : `one of the latest ${k} versions`}. If writes reached only W random servers, it would be ${percent(theory, 1)}.`,
     strict: (n: number, r: number, w: number, sloppy: boolean) =>
       `R + W = ${r} + ${w} is more than N = ${n}, so every read quorum overlaps every write quorum.${sloppy ? ' Sloppy quorums also count other servers, so a read may still miss a write.' : ''}`,
     partial: (n: number, r: number, w: number) =>

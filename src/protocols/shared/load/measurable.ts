@@ -10,7 +10,7 @@ import { completeConfig } from './node/settings.ts';
 import { WORK_COUNTERS } from './node/work.ts';
 import { parseLoadCommand } from './text/commands.ts';
 
-/** Below this, rounding to whole milliseconds adds more than about 5 % to the latency. */
+/** Below this, rounding to whole milliseconds adds more than about 5% to the latency. */
 const SHORT_SERVICE_MS = 4;
 
 type Derived = 'counters' | 'openRequests' | 'load' | 'atRate' | 'writer';

@@ -22,14 +22,14 @@ function bottleneckOf(config: Scenario['config'], plan = '') {
 }
 
 test.each<[string, Scenario['config'], string, RegExp]>([
-  ['the only shard', { ...CROWD, shards: 1 }, '', /is s1., which was 100 % busy .* because its shard is the only one/],
+  ['the only shard', { ...CROWD, shards: 1 }, '', /is s1., which was 100% busy .* because its shard is the only one/],
   ['evenly loaded shards', { rate: 150 }, '', /spread evenly/],
-  ['a hot key', { rate: 120, keys: 1 }, '', /owns the hot key k1, which gets 100 %/],
+  ['a hot key', { rate: 120, keys: 1 }, '', /owns the hot key k1, which gets 100%/],
   [
     'a hot range',
     { rate: 200, workload: 'ycsb-d', keyDistribution: 'zipf', sharding: 'range', shards: 4 },
     '',
-    /served \d+ % of all calls, where an even share is 25 %/,
+    /served \d+% of all calls, where an even share is 25%/,
   ],
   [
     'a slow follower',
@@ -59,18 +59,18 @@ test.each<[string, Scenario['config'], string, RegExp]>([
   ],
   ['a lock', { ...CROWD, serviceTime: 1, workload: 'ycsb-f', locks: 'fenced', keys: 1 }, '', /lock contention/],
   ['the balancer', { ...CROWD, serviceTime: 1, maxConnections: 1 }, '', /connection limit of lb1/],
-  ['a shard without a leader', { rate: 20 }, '0ms partition s2a | s2b | s2c', /s2, which had no leader for 100 %/],
+  ['a shard without a leader', { rate: 20 }, '0ms partition s2a | s2b | s2c', /s2, which had no leader for 100%/],
   [
     'a shard without a majority',
     { rate: 20 },
     '0ms crash s2a\n0ms crash s2b',
-    /s2, which had too few running copies for 100 %/,
+    /s2, which had too few running copies for 100%/,
   ],
   [
     'a paused shard',
     { rate: 20 },
     '1s pause s2a\n1s pause s2b\n1s pause s2c',
-    /s2, which had too few running copies for 100 %/,
+    /s2, which had too few running copies for 100%/,
   ],
   [
     'a primary without replicas',
@@ -84,13 +84,13 @@ test.each<[string, Scenario['config'], string, RegExp]>([
     '500ms request monitor add-shards 1\n1750ms crash s3a\n1750ms crash s3b\n1750ms crash s3c',
     /s3, which had too few running copies/,
   ],
-  ['a crashed client', { rate: 20 }, '1750ms crash c1', /is c1, which was down or paused for 50 %/],
-  ['a crashed balancer', { rate: 20 }, '0ms crash lb1', /is lb1, which was down or paused for 100 %/],
+  ['a crashed client', { rate: 20 }, '1750ms crash c1', /is c1, which was down or paused for 50%/],
+  ['a crashed balancer', { rate: 20 }, '0ms crash lb1', /is lb1, which was down or paused for 100%/],
   [
     'all routers',
     { rate: 20, routers: 2 },
     '0ms crash r1\n1s pause r2\n1750ms resume r2',
-    /the routers, which were all down or paused for 50 %/,
+    /the routers, which were all down or paused for 50%/,
   ],
   ['the network', { rate: 20 }, '0ms cut c1-lb1', /no request succeeded.*“cut c1-lb1” was still in force/],
 ])('the bottleneck is found when it is %s', (_title, config, plan, text) => {
@@ -107,7 +107,7 @@ test.each<[Scenario['config'], string, RegExp]>([
   [
     { rate: 25, shards: 1, arrivals: 'even' },
     '',
-    /(49|50|51) % busy, and the request rate .* 20 ms spent being served\. A sweep/,
+    /(49|50|51)% busy, and the request rate .* 20 ms spent being served\. A sweep/,
   ],
   [{ ...CROWD, users: 2, serviceTime: 1, linger: 100 }, '', /limited by 2 users waiting 1\d\d ms/],
   [{ rate: 20 }, '1s partition s1a,s1b,s1c | r1,r2,r3', /\d\d requests were stuck .*“partition .*” was still in force/],

@@ -48,7 +48,7 @@ function calculate(zone: number): Partial<LatencyParts> {
   };
 }
 
-/** Each part may be off by 0.5 ms or 4 %, and the mean by 3 %. */
+/** Each part may be off by 0.5 ms or 4%, and the mean by 3%. */
 function expectParts(measured: LatencyParts | null | undefined, calculated: Partial<LatencyParts>): void {
   const sumOf = (parts: Partial<LatencyParts>) => Object.values(parts).reduce((sum, time) => sum + time, 0);
   for (const part of LATENCY_PARTS) {

@@ -13,7 +13,7 @@ import type { Operation } from './wire.ts';
 const WRITES = streamNamed('store writes');
 const CHUNKS = streamNamed('store chunks');
 const WRITE_PERCENT = { 'ycsb-a': 50, 'ycsb-b': 5, 'ycsb-c': 0, 'ycsb-f': 50 } as const;
-/** Workload D inserts with 5 % of its requests. */
+/** Workload D inserts with 5% of its requests. */
 const INSERT_EVERY = 20;
 const TARGETS = [BALANCER];
 

@@ -89,7 +89,7 @@ test('retry-storm: the retries triple the load for good, unless the queue is bou
 test('cold-cache: the cache stays at 8 keys, unless the queue is bounded', { tags: 'slow' }, () => {
   const cold = run('cold-cache');
   expect(cold.outcomes(0, 7_000)).toEqual(['ok']);
-  expect(cold.systemAt(6_900, 500)).toMatchObject({ cache: { lines: ['30 keys cached, 100 % hits'] } });
+  expect(cold.systemAt(6_900, 500)).toMatchObject({ cache: { lines: ['30 keys cached, 100% hits'] } });
   for (const time of [8_000, 10_900]) expect(cold.systemAt(time).cache!.lines[0]).toMatch(/^8 keys cached/);
   const cured = run('cold-cache', 'set queueLimit 5');
   expect(cured.systemAt(10_900).cache!.lines[0]).toMatch(/^30 keys cached/);

@@ -1,5 +1,5 @@
 /** English strings for the store's warnings, checklist and bottleneck. */
-import { exactDuration, formatNumber, groupedQuantity, joinList, plural } from '#base/english.ts';
+import { exactDuration, formatNumber, groupedQuantity, joinList, percent, plural } from '#base/english.ts';
 import type { LatencyPart } from '#model/load/latency-parts.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
 import type { SettingNames } from '#model/setting-names.ts';
@@ -9,7 +9,6 @@ type WrongCounts = readonly (readonly [property: string, count: number])[];
 
 /** Small numbers keep one decimal. */
 const rounded = (value: number) => formatNumber(value < 10 ? Math.round(10 * value) / 10 : Math.round(value));
-const percent = (share: number) => `${rounded(100 * share)} %`;
 const seconds = (time: Millis) => `${rounded(time / 1_000)} s`;
 const perSecond = (rate: number) => `${rounded(rate)} ${plural(rate, 'request')} per second`;
 const failedOf = (errors: number, begun: number) =>
@@ -50,8 +49,8 @@ const activity = (part: LatencyPart, disk: NodeId | null) =>
   `${ACTIVITIES[part]}${part !== 'fsync' ? '' : disk === null ? ' on the disks' : `, mostly on the disk of ${disk}`}`;
 
 const NETWORK_HINT = ', probably because of the network faults in the plan';
-const AVAILABLE = 'At most 1 % of the requests may fail, and throughput must return to 90 %.';
-const RECOVERS = 'Within 3 s after that, throughput must return to 90 %, with no requests piling up.';
+const AVAILABLE = 'At most 1% of the requests may fail, and throughput must return to 90%.';
+const RECOVERS = 'Within 3 s after that, throughput must return to 90%, with no requests piling up.';
 
 export const reviewEnglish = {
   clientTimeouts: (count: number, timeout: Millis, deadline: Millis, names: SettingNames) =>
@@ -84,7 +83,7 @@ export const reviewEnglish = {
     'fresh-reads': `Reads return the latest write
       12 users read and write 10 keys, while messages to one copy and to any cache are delayed. No read may be stale.`,
     'retried-writes': `A retried write is applied once
-      30 % of a shard’s responses to one router are lost, so it sends calls again. No write may take effect twice.`,
+      30% of a shard’s responses to one router are lost, so it sends calls again. No write may take effect twice.`,
     'request-outcomes': `Every request ends exactly once
       Requests of 12 users are lost, responses come too late, and all routers restart. Each request must end once and in time, and retries must keep to any budget.`,
     'concurrent-updates': `Concurrent updates are not lost
@@ -92,9 +91,9 @@ export const reviewEnglish = {
     deduplication: `Deduplicated files stay intact
       12 users overwrite 10 files that share chunks. Every file must read back intact, and repeated chunks must be stored once.`,
     latency: `Fast under your load
-      Without faults, p99 must be at most 100 ms, at most 1 % of the requests may fail, and queues must not grow.`,
-    headroom: `Fast under 50 % more load
-      With 50 % more users or requests, p99 must be at most 100 ms, at most 1 % of the requests may fail, and queues must not grow.`,
+      Without faults, p99 must be at most 100 ms, at most 1% of the requests may fail, and queues must not grow.`,
+    headroom: `Fast under 50% more load
+      With 50% more users or requests, p99 must be at most 100 ms, at most 1% of the requests may fail, and queues must not grow.`,
     balance: `Shards share the load
       24 users run your workload, and a directory is rebalanced once. No shard may serve more than 1.5 times the mean.`,
     'leader-crash': `Survives a leader crash
@@ -102,7 +101,7 @@ export const reviewEnglish = {
     'router-crash': `Survives a router crash
       Under your load, r1 crashes and stays down. ${AVAILABLE}`,
     'silent-router': `Recovers from a silent router
-      Under your load, r1 stops responding but keeps its connections open. Once its requests have timed out, throughput must return to 90 %, with no requests piling up.`,
+      Under your load, r1 stops responding but keeps its connections open. Once its requests have timed out, throughput must return to 90%, with no requests piling up.`,
     'zone-loss': `Survives the loss of a zone
       Under your load, the zone with the most nodes crashes and stays down. ${AVAILABLE} No acknowledged write may be lost.`,
     partition: `Survives a partition
@@ -223,7 +222,7 @@ export const reviewEnglish = {
     stopped: (nodes: readonly NodeId[], layer: 'routers' | 'clients', share: number) =>
       `The bottleneck is ${nodes.length === 1 ? `${nodes[0]}, which was` : `the ${layer}, which were all`} down or paused for ${percent(share)} of the time.`,
     errors: (share: number, isNetwork: boolean) =>
-      `No processor was saturated on average, but ${share < 0.001 ? 'less than 0.1 %' : percent(share)} of the requests failed or timed out${isNetwork ? NETWORK_HINT : ''}.`,
+      `No processor was saturated on average, but ${share < 0.001 ? 'less than 0.1%' : percent(share)} of the requests failed or timed out${isNetwork ? NETWORK_HINT : ''}.`,
     stuck: (requests: number, isNetwork: boolean) =>
       `No processor was saturated on average, but ${formatNumber(requests)} requests were stuck when the run ended${isNetwork ? NETWORK_HINT : ''}.`,
     pilingUp: (open: number) =>

@@ -74,7 +74,7 @@ export const experimentStrings = defineStrings(
     'drop-duplicates': `Drop duplicates
       The leader ignores a call that is already waiting.`,
     'router-budget': `Retry budget
-      Resends may add at most 10 % to the load.`,
+      Resends may add at most 10% to the load.`,
     'cold-cache': `A cold cache
       The cache hides that the shard is too slow, until it restarts at 22 s. Responses then come too late to fill it again.`,
     'cold-cache/main': `Unbounded queue

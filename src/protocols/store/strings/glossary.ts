@@ -40,7 +40,7 @@ const en = glossary({
     'Retries overload a shard, which causes more timeouts and retries, even after the original cause is gone.',
   'service time, service times':
     'How long a node works on one call. Here it is a setting, not a measurement of a real product.',
-  'p99, tail latency': 'The latency of the slowest requests. 99 % of the requests are at least as fast as p99.',
+  'p99, tail latency': 'The latency of the slowest requests. 99% of the requests are at least as fast as p99.',
 });
 
 export const storeGlossary = defineStrings('storeGlossary', en);

@@ -1,11 +1,10 @@
 /** The text of the store's picture, node details and panels. */
-import { formatNumber, groupedQuantity, joinList } from '#base/english.ts';
+import { formatNumber, groupedQuantity, joinList, percent } from '#base/english.ts';
 import { defineStrings } from '#model/language.ts';
 import type { Millis } from '#model/protocol.ts';
 
 const ms = (time: Millis): string => `${formatNumber(Math.round(time))} ms`;
 const unbroken = (time: Millis): string => ms(time).replace(' ', '\u00a0');
-const percent = (share: number): string => `${Math.round(100 * share)} %`;
 
 const someOf =
   (title: string) =>
@@ -16,7 +15,7 @@ export const storeViewStrings = defineStrings('storeView', {
   none: 'none',
   number: formatNumber,
   ms,
-  percent,
+  percent: (share: number) => percent(share, 0),
   keys: (count: number) => groupedQuantity(count, 'key'),
   rate: (rate: number) => `${formatNumber(Math.round(rate))}/s`,
   roles: {
@@ -40,7 +39,7 @@ export const storeViewStrings = defineStrings('storeView', {
     crashZone: (zone: string) => `Crash zone ${zone}`,
     restartZone: (zone: string) => `Restart zone ${zone}`,
     noneOpen: 'none open',
-    hits: (share: number) => `${percent(share)} hits`,
+    hits: (share: number) => `${percent(share, 0)} hits`,
     cached: (keys: number, hits: string | null) =>
       [`${groupedQuantity(keys, 'key')} cached`, hits].filter(Boolean).join(', '),
     serving: 'serving',

@@ -102,8 +102,8 @@ test('the tables count chunks, cached keys and backups, and explain a wrong answ
     plan,
     1_500,
   );
-  expect(tableAt(790, 'deduplication')).toEqual([['2', '2', '1', '50 %']]);
-  expect(tableAt(790, 'cache')).toEqual([['2', '0', '0', '0 %']]);
+  expect(tableAt(790, 'deduplication')).toEqual([['2', '2', '1', '50%']]);
+  expect(tableAt(790, 'cache')).toEqual([['2', '0', '0', '0%']]);
   expect(tableAt(990, 'backups')).toEqual([['snapshot', expect.stringMatching(/^8\d\d ms$/), '3 entries']]);
   expect([tableAt(1_090, 'wrong'), tableAt(1_500, 'wrong')]).toEqual([
     [],

@@ -24,9 +24,9 @@ const tell = (example: ExampleId, parts: Partial<Plan> = {}) =>
 
 test('a join leads with the keys that move, and then counts every copy', { tags: 'slow' }, () => {
   expect(tell('first', { changes: [add('n6')] })).toEqual([
-    'Adding n6 moves 17.5 % of the keys. Hash mod N moves 83.8 %.',
-    'The ideal is 16.7 %. Counting all 3 copies of each key, the two schemes move 19.2 % and 50.2 %.',
-    'With consistent hashing, n3 stores 18 % more than its fair share.',
+    'Adding n6 moves 17.5% of the keys. Hash mod N moves 83.8%.',
+    'The ideal is 16.7%. Counting all 3 copies of each key, the two schemes move 19.2% and 50.2%.',
+    'With consistent hashing, n3 stores 18% more than its fair share.',
   ]);
 });
 

@@ -353,7 +353,7 @@ const en: ClaimStrings = {
       rings: {
         title: 'Nearest and clockwise',
         shows:
-          'For 43 % of the keys, the nearest node is not the next one clockwise. When node4 joins, every key that moves on the clockwise ring goes to node4.',
+          'For 43% of the keys, the nearest node is not the next one clockwise. When node4 joins, every key that moves on the clockwise ring goes to node4.',
       },
     },
     holds: 'A key belongs to the next node clockwise. Its position depends on the hash of the key, never on its value.',
@@ -364,7 +364,7 @@ const en: ClaimStrings = {
       grown: {
         title: 'One more node',
         shows:
-          'The fullest node is only 8 % above the mean, but going from 100 to 101 nodes moves 99 % of the keys. Jump hash moves 1 %.',
+          'The fullest node is only 8% above the mean, but going from 100 to 101 nodes moves 99% of the keys. Jump hash moves 1%.',
       },
     },
     holds:

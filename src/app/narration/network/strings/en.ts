@@ -1,9 +1,7 @@
 import type { LinkGroup } from '#app/run/link-groups.ts';
-import { joinList, plural, quantity } from '#base/english.ts';
+import { joinList, percent, plural, quantity } from '#base/english.ts';
 import { defineStrings } from '#model/language.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
-
-const percent = (share: number): string => `${Number((share * 100).toPrecision(4))} %`;
 
 function messages(on: LinkGroup | null): string {
   if (on === null) return 'messages';
@@ -18,11 +16,11 @@ function messages(on: LinkGroup | null): string {
 }
 
 const en = {
-  loss: (on: LinkGroup | null, share: number) => `${percent(share)} of ${messages(on)} are lost`,
+  loss: (on: LinkGroup | null, share: number) => `${percent(share, 2)} of ${messages(on)} are lost`,
   slow: (on: LinkGroup) => `${on.kind === 'server' ? `${on.node}’s links` : messages(on)} are slow`,
   latency: (on: LinkGroup | null, min: Millis, max: Millis) =>
     `${messages(on)} take ${min === max ? min : `${min}–${max}`} ms`,
-  duplication: (share: number) => `${percent(share)} of messages are duplicated`,
+  duplication: (share: number) => `${percent(share, 2)} of messages are duplicated`,
   reordering: 'messages can overtake each other',
   clock: (node: NodeId, rate: number) => `${node}’s clock runs at ${rate}× speed`,
   heldLinks: (on: LinkGroup) => `${messages(on)} are held`,

@@ -33,7 +33,7 @@ async function finishStory(address = 'raft/election-and-write'): Promise<Lab> {
   return lab;
 }
 
-test('Raft replaces a crashed leader despite 10 % loss, and the story ends there', async () => {
+test('Raft replaces a crashed leader despite 10% loss, and the story ends there', async () => {
   const lab = await finishStory();
   expect((await play(lab, 'loss 10%', 'crash n3')).at(-1)).toMatch(/^Yes\. n1 leads term 2/);
   expect(lab.store.getState().time).toBeLessThan(5_000);

@@ -77,7 +77,7 @@ test.each([
   ['raft', '0ms duplication 100%', /x = 1 was applied twice, because the network .*\n.*sessions would prevent/],
   ['raft', '475ms delay n3>n1#1 1000ms', /describes an outdated log.\n *~> The RequestVote from n3 took 1021 ms/],
   ['two-phase', '0ms duplication 100%', 'reaches n1. n1 already has this request. It is not begun again'],
-  ['two-phase', '135ms loss 100%', /are blocked.*\n *=> A fault remains: 100 % of messages are lost\./],
+  ['two-phase', '135ms loss 100%', /are blocked.*\n *=> A fault remains: 100% of messages are lost\./],
   ['zab', '10ms duplication 100%', 'now duplicated. On TCP connections, the copies are discarded'],
   ['zab', '600ms hold n3>n2', /n2 has heard nothing.*\n *~> \d+ PING messages from n3 to n2 were still held/],
   ['zab', '10ms loss 30%', 'now lost. On TCP connections, lost messages are resent'],
@@ -101,7 +101,7 @@ test('ZAB applies a duplicated write twice only without client connections and s
 
 test.each(['redis-lock', 'redlock'])('%s says that its connections do not duplicate messages', async (subject) => {
   const out = await run(`${subject} --plan "10ms duplication 100%; 20ms crash n1" --until 1s --rounds`);
-  for (const place of ['are now duplicated', 'A fault remains: 100 % of messages are duplicated'])
+  for (const place of ['are now duplicated', 'A fault remains: 100% of messages are duplicated'])
     expect(out).toContain(`${place}. However, the servers’ connections never duplicate`);
 });
 
@@ -115,7 +115,7 @@ test('if no leader lasts, the write’s fate follows the faults', async () => {
   const { ending } = await tellUnevenRaft('40%');
   expect([ending, ...ending.facts.slice(0, 2)].map(({ text }) => text)).toEqual([
     'No leader lasts: new elections have deposed 10 in a row.',
-    'Faults remain: 40 % of messages are lost; n1’s links are slow.',
+    'Faults remain: 40% of messages are lost; n1’s links are slow.',
     'x = 1 is committed, and c1 knows it.',
   ]);
 });
@@ -136,7 +136,7 @@ test('the faults of flags are told in the JSON', async () => {
     await run('two-phase --scenario all-or-nothing --loss 30% --until 6s --rounds --json'),
   );
   expect(rounds[1].network).toBe('The WORKED just sent from n2 to n1 is lost.');
-  expect(ending.facts).toContainEqual(expect.objectContaining({ text: 'A fault remains: 30 % of messages are lost.' }));
+  expect(ending.facts).toContainEqual(expect.objectContaining({ text: 'A fault remains: 30% of messages are lost.' }));
 });
 
 test.each([

@@ -1,5 +1,5 @@
 /** The English headlines of runs under load. Texts without a full stop are clauses, which `rest` completes. */
-import { capitalise, formatNumber, groupedQuantity, joinList, plural } from '#base/english.ts';
+import { capitalise, formatNumber, groupedQuantity, joinList, percent, plural } from '#base/english.ts';
 import { defineStrings } from '#model/language.ts';
 import type { ServiceFacts } from '#model/load/load-headline.ts';
 import { MOST_OUTAGES, type Outage, type OutageCause, type Stop } from '#model/load/outage.ts';
@@ -10,8 +10,8 @@ const MOST_NAMED = 4;
 const rounded = (value: number) => formatNumber(value < 10 ? Math.round(10 * value) / 10 : Math.round(value));
 const time = (ms: Millis) => (ms < 1_000 ? `${Math.round(ms)} ms` : `${formatNumber(Math.round(ms / 100) / 10)} s`);
 const instant = (at: Millis) => `${formatNumber(at / 1_000)} s`;
-const percent = (share: number) =>
-  share < 0.001 ? 'under 0.1 %' : share > 0.99 && share < 1 ? 'over 99 %' : `${rounded(100 * share)} %`;
+const errorShare = (share: number) =>
+  share > 0.99 && share < 1 ? 'over 99%' : share < 0.001 ? 'under 0.1%' : percent(share);
 const names = (nodes: readonly string[]) =>
   joinList(nodes.length <= MOST_NAMED ? nodes : [...nodes.slice(0, 2), `${nodes.length - 2} others`]);
 
@@ -60,7 +60,7 @@ function harm({ begun, refused, failed, unknown, waiting, outages }: ServiceFact
   const ending =
     errors === unknown ? silence : errors === refused ? `${plural(errors, 'was', 'were')} rejected` : 'failed';
   const more = waiting > 0 ? `, with ${formatNumber(waiting)} more still waiting` : '';
-  return `${groupedQuantity(errors, 'request')} (${percent(errors / begun)}) ${ending}${more}`;
+  return `${groupedQuantity(errors, 'request')} (${errorShare(errors / begun)}) ${ending}${more}`;
 }
 
 const fell = (before: number, worst: number) =>

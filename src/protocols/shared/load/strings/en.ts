@@ -193,7 +193,7 @@ export const loadEnglish = {
           : `Request ${id} is still open after more than ${ms(limit)}.`,
       AtMostOneResponse: ({ node, id }) => `${node} gives its user a second result for request ${id}.`,
       ClientRetryBudgetKept: ({ node, id, budget }) =>
-        `${node} retries request ${id} although its budget of ${budget} % is used up.`,
+        `${node} retries request ${id} although its budget of ${budget}% is used up.`,
       LittlesLaw: ({ node, area, latencies }) =>
         `The requests of ${node} were open for ${ms(area)} in total, but their latencies add up to ${ms(latencies)}.`,
     },

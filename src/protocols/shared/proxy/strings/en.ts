@@ -149,7 +149,7 @@ const properties = propertyTexts<ProxyPropertyParams>(
       missing > 0
         ? `${node} dropped ${quantity(missing, 'request')} without a response.`
         : `${node} sent a second response to a request.`,
-    BalancerRetryBudgetKept: ({ node, id, budget }) => `${node} sent ${id} again, beyond its budget of ${budget} %.`,
+    BalancerRetryBudgetKept: ({ node, id, budget }) => `${node} sent ${id} again, beyond its budget of ${budget}%.`,
     EjectedServersAvoided: ({ node, id, server }) =>
       `${node} sent ${id} to ${server}, which has not responded since it was ejected and already has a trial request.`,
     StickySessionsKept: ({ node, id, own }) =>

@@ -80,7 +80,7 @@ const settings = titledTexts<(typeof REDIS_SETTINGS)[number]['key']>({
   retryDelay: `Retry delay
     How long a client waits on average after a failed attempt. Redis leaves that to the client library.`,
   drift: `Clock drift allowance
-    The fraction of the TTL, plus 2 ms, that a client does not rely on. Libraries commonly use 1 %; the properties here allow each of two clocks to be off by 1 %.`,
+    The fraction of the TTL, plus 2 ms, that a client does not rely on. Libraries commonly use 1%; the properties here allow each of two clocks to be off by 1%.`,
   persistence: `Persistence
     none, the Redis default: there is no append-only file, and snapshots are too rare to save a lock, so a crash loses every key. everysec: the append-only file is on and is synced once per second, so only a power failure loses keys. always: every change is synced before the reply.`,
 });

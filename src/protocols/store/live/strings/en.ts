@@ -36,7 +36,7 @@ const en = {
     load: 'Load',
     fault: 'Fault',
   },
-  work: (percent: number, queued: number) => `${percent} % busy, ${formatNumber(queued)} queued`,
+  work: (percent: number, queued: number) => `${percent}% busy, ${formatNumber(queued)} queued`,
   noMajority: 'no majority',
   doesNotLead: 'but it does not',
   states: { up: 'up', leader: 'the leader', down: 'down', paused: 'paused', 'cut-off': 'cut off' },
@@ -76,7 +76,7 @@ const en = {
     moving: 'Keys are moving',
     backedUp: (seconds: number) => `Last backup at ${seconds} s`,
     chunks: (count: number) => `${groupedQuantity(count, 'chunk')} stored`,
-    duplicates: (percent: number) => `${percent} % of new ones are duplicates`,
+    duplicates: (percent: number) => `${percent}% of new ones are duplicates`,
   },
   obstacles: {
     noTransfer: 'In this store, only Raft leaders and primaries can transfer their leadership.',

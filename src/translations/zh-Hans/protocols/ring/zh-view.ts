@@ -1,3 +1,4 @@
+import { percent } from '#base/english.ts';
 import type { Translated } from '#model/translation.ts';
 import { commandText } from '#protocols/ring/node/commands.ts';
 import { versionOf } from '#protocols/ring/node/membership.ts';
@@ -8,8 +9,6 @@ import { list, zh } from '#translations/zh-Hans/zh-text.ts';
 const value = (item: Item | null): string => [answerOf(item) ?? '–'].flat().join(' | ');
 
 const duration = (ms: number): string => (ms < 1_000 ? `${ms} ms` : `${Math.round(ms / 100) / 10} s`);
-
-const percent = (share: number): string => `${Math.round(share * 1_000) / 10}%`;
 
 const storedBy = (nodes: readonly string[]): string =>
   nodes.length === 0 ? '没有节点存储' : zh`由 ${list(nodes)} 存储`;
@@ -53,9 +52,9 @@ export const chineseView = {
     title: '各节点的键',
     empty: '环上没有节点。',
     owner: (node, status, share, keys) =>
-      zh`${node}，${status}：在环上 ${percent(share)} 的范围内是第一个副本节点，磁盘上有 ${keys} 个键`,
+      zh`${node}，${status}：在环上 ${percent(share, 1)} 的范围内是第一个副本节点，磁盘上有 ${keys} 个键`,
     arc: (share, natural, future, others) =>
-      zh`占环的 ${percent(share)}，${storedBy(natural)}${future === null ? '' : zh`；即将变为${storedBy(future)}`}${others.length === 0 ? '' : zh`；${list(others)} 还不知道这一点`}`,
+      zh`占环的 ${percent(share, 1)}，${storedBy(natural)}${future === null ? '' : zh`；即将变为${storedBy(future)}`}${others.length === 0 ? '' : zh`；${list(others)} 还不知道这一点`}`,
     key: (key, state, servers, hinted) =>
       zh`${key}，${storedBy(servers)}：${
         {
@@ -167,9 +166,9 @@ export const chineseView = {
     title: '过期读统计',
     empty: '还没有读取过。',
     measured: (reads, stale) =>
-      zh`${reads} 次读取中，有 ${stale} 次没读到在读取开始前就已确认的写入，占 ${percent(stale / reads)}。`,
+      zh`${reads} 次读取中，有 ${stale} 次没读到在读取开始前就已确认的写入，占 ${percent(stale / reads, 1)}。`,
     within: (k, count, reads, theory) =>
-      zh`${percent(count / reads)} 的读取返回了${k === 1 ? '最新版本' : zh`最新的 ${k} 个版本之一`}。如果写入只到达随机的 W 个节点，这个比例会是 ${percent(theory)}。`,
+      zh`${percent(count / reads, 1)} 的读取返回了${k === 1 ? '最新版本' : zh`最新的 ${k} 个版本之一`}。如果写入只到达随机的 W 个节点，这个比例会是 ${percent(theory, 1)}。`,
     strict: (n, r, w, sloppy) =>
       zh`R + W = ${r} + ${w}，大于 N = ${n}，所以任意读 Quorum 都与任意写 Quorum 相交。${sloppy ? '但宽松 Quorum 会把其他节点也算进来，所以读取仍可能漏掉写入。' : ''}`,
     partial: (n, r, w) =>

@@ -1,4 +1,4 @@
-import { exactDuration, formatNumber } from '#base/english.ts';
+import { exactDuration, formatNumber, percent } from '#base/english.ts';
 import type { LatencyPart } from '#model/load/latency-parts.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
 import { translate } from '#model/translation.ts';
@@ -10,7 +10,6 @@ type WrongCounts = readonly (readonly [property: string, count: number])[];
 
 /** Small numbers keep one decimal. */
 const rounded = (value: number) => formatNumber(value < 10 ? Math.round(10 * value) / 10 : Math.round(value));
-const percent = (share: number) => `${rounded(100 * share)}%`;
 const seconds = (time: Millis) => `${rounded(time / 1_000)} s`;
 const served = (rate: number) => zh`每秒处理 ${rounded(rate)} 个请求`;
 const requests = (count: number) => zh`${formatNumber(count)} 个请求`;

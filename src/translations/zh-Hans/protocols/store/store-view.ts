@@ -1,4 +1,4 @@
-import { formatNumber } from '#base/english.ts';
+import { formatNumber, percent } from '#base/english.ts';
 import type { Millis } from '#model/protocol.ts';
 import { translate } from '#model/translation.ts';
 import type { storeViewStrings } from '#protocols/store/strings/view.ts';
@@ -6,7 +6,6 @@ import { list, zh } from '#translations/zh-Hans/zh-text.ts';
 import { isIn } from './zh-states.ts';
 
 const ms = (time: Millis): string => `${formatNumber(Math.round(time))} ms`;
-const percent = (share: number): string => `${Math.round(100 * share)}%`;
 const keys = (count: number): string => zh`${formatNumber(count)} 个键`;
 
 const someOf =
@@ -18,7 +17,7 @@ export const table = translate<typeof storeViewStrings>('storeView', {
   none: '无',
   number: formatNumber,
   ms,
-  percent,
+  percent: (share) => percent(share, 0),
   keys,
   rate: (rate) => `${formatNumber(Math.round(rate))}/s`,
   roles: {
@@ -42,7 +41,7 @@ export const table = translate<typeof storeViewStrings>('storeView', {
     crashZone: (zone) => zh`让可用区 ${zone} 崩溃`,
     restartZone: (zone) => zh`重启可用区 ${zone}`,
     noneOpen: '在途 0',
-    hits: (share) => zh`命中 ${percent(share)}`,
+    hits: (share) => zh`命中 ${percent(share, 0)}`,
     cached: (count, hits) => [zh`已缓存 ${keys(count)}`, hits].filter(Boolean).join('，'),
     serving: '服务中',
     spare: '备用',

@@ -110,7 +110,7 @@ export const en = {
   },
   progress: (progress: HistoryProgress) =>
     progress.part === 'reading'
-      ? `Reading: ${Math.round(progress.share * 100)} %`
+      ? `Reading: ${Math.round(progress.share * 100)}%`
       : progress.steps === 0
         ? 'Checking'
         : `Checking: ${formatNumber(progress.steps)} configurations`,

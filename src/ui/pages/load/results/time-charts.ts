@@ -14,7 +14,7 @@ import { loadPageStrings } from '#ui/pages/load/strings/en.ts';
 import { serverTone } from '#app/plugins/epoch-colours.ts';
 import { firstElections, markOf, notableMarks } from './marks.ts';
 
-/** Bins of about 20 % for the heat map. Their edges are whole milliseconds, as latencies are. */
+/** Bins of about 20% for the heat map. Their edges are whole milliseconds, as latencies are. */
 const EDGES = [...new Set(Array.from({ length: 85 }, (_, index) => Math.round(1.2 ** index)))];
 
 export function columnsIn(measurement: Measurement): readonly Column[] {

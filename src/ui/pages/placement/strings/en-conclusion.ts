@@ -1,4 +1,4 @@
-import { formatNumber, groupedQuantity, joinList, plural } from '#base/english.ts';
+import { formatNumber, groupedQuantity, joinList, percent, plural } from '#base/english.ts';
 import type { Loss } from '#placement/copies.ts';
 import type { Change } from '#placement/lab/plan.ts';
 import type { PlacedKey } from '#placement/lab/solution.ts';
@@ -9,8 +9,7 @@ type Load = {
   readonly load: number;
 };
 
-export const percent = (share: number): string =>
-  `${(100 * share).toFixed(share > 0 && share < 0.0995 ? 2 : 1)}\u00a0%`;
+export const keyShare = (share: number): string => percent(share, share < 0.1 ? 2 : 1);
 
 export const location = (rack: string, zone: string): string =>
   [rack, zone].filter((name) => name !== '').join(', ') || 'no rack';
@@ -51,7 +50,7 @@ export const conclusionEnglish = {
     const name = COMMON_NOUNS.includes(scheme) ? title[0]!.toLowerCase() + title.slice(1) : title;
     return `With ${WITH_ARTICLE.includes(scheme) ? 'the ' : ''}${name}, ${clause}.`;
   },
-  moves: (change: Change, share: number) => `${cause(change)} moves ${percent(share)} of the keys.`,
+  moves: (change: Change, share: number) => `${cause(change)} moves ${keyShare(share)} of the keys.`,
   owners: (keys: readonly PlacedKey[]) =>
     `Key ${joinList(keys.map(({ name, replicas }, i) => `${name} ${i === 0 ? 'belongs to' : 'to'} ${server(replicas[0]!)}`))}.`,
   movesKeys: (change: Change, keys: readonly string[], from: string, to: string) =>
@@ -60,18 +59,18 @@ export const conclusionEnglish = {
     `${cause(change)} changes the owner of ${moved === 0 ? 'no key' : `${moved} of ${groupedQuantity(keys, 'key')}`}.`,
   newReplicas: (copied: number, keys: number) =>
     `${copied} of ${groupedQuantity(keys, 'key')} ${plural(copied, 'gets', 'get')} a new replica.`,
-  baselineMoves: (title: string, share: number) => `${title} moves ${percent(share)}.`,
+  baselineMoves: (title: string, share: number) => `${title} moves ${keyShare(share)}.`,
   moduloSkips: (skipped: number, resized: number) =>
-    `Hash mod N moves ${percent(skipped)}, or ${percent(resized)} if N changes.`,
-  otherMoves: (share: number) => `it moves ${percent(share)}`,
-  keysMove: (share: number) => `${percent(share)} of the keys move to another server`,
+    `Hash mod N moves ${keyShare(skipped)}, or ${keyShare(resized)} if N changes.`,
+  otherMoves: (share: number) => `it moves ${keyShare(share)}`,
+  keysMove: (share: number) => `${keyShare(share)} of the keys move to another server`,
   /** The same figure, if an uneven scheme has moved less. */
-  evenSplit: (share: number) => `Keeping the keys evenly spread would move ${percent(share)}.`,
-  ideal: (share: number) => `The ideal is ${percent(share)}.`,
+  evenSplit: (share: number) => `Keeping the keys evenly spread would move ${keyShare(share)}.`,
+  ideal: (share: number) => `The ideal is ${keyShare(share)}.`,
   copies: (copies: number, share: number) =>
-    `Counting ${copies === 2 ? 'both' : `all ${copies}`} copies of each key, ${percent(share)} move.`,
+    `Counting ${copies === 2 ? 'both' : `all ${copies}`} copies of each key, ${keyShare(share)} move.`,
   bothCopies: (copies: number, first: number, second: number) =>
-    `Counting ${copies === 2 ? 'both' : `all ${copies}`} copies of each key, the two schemes move ${percent(first)} and ${percent(second)}.`,
+    `Counting ${copies === 2 ? 'both' : `all ${copies}`} copies of each key, the two schemes move ${keyShare(first)} and ${keyShare(second)}.`,
   withDown: (ids: readonly string[], clause: string) =>
     ids.length === 0
       ? `With all servers up again, ${clause}.`
@@ -93,12 +92,12 @@ export const conclusionEnglish = {
   between: (unit: Unit, low: number, high: number) =>
     `servers ${verb(unit)} between ${formatNumber(low)} and ${amount(unit, high)}`,
   fairShare: (load: number) => `A fair share is ${formatNumber(Number(load.toFixed(load < 10 ? 2 : 0)))}.`,
-  disagree: (share: number) => `The two schemes choose different owners for ${percent(share)} of the keys.`,
+  disagree: (share: number) => `The two schemes choose different owners for ${keyShare(share)} of the keys.`,
   excess: (unit: Unit, id: string, times: number) =>
-    `${id} ${verb(unit)}s ${times < 2 ? `${Math.round(100 * (times - 1))}\u00a0% more than` : `${times.toFixed(1)} times`} its fair share${unit === 'keys' ? '' : ' of the requests'}`,
+    `${id} ${verb(unit)}s ${times < 2 ? `${Math.round(100 * (times - 1))}% more than` : `${times.toFixed(1)} times`} its fair share${unit === 'keys' ? '' : ' of the requests'}`,
   newestOnOne: (count: number, id: string) =>
     `${count === 1 ? 'the newest key goes' : `the ${formatNumber(count)} newest keys all go`} to ${id}`,
   newestSpread: (count: number, servers: number, most: number) =>
     `the ${formatNumber(count)} newest keys go to ${servers} servers, and none gets more than ${formatNumber(most)}`,
-  noExcess: 'no server is more than 1\u00a0% above its fair share',
+  noExcess: 'no server is more than 1% above its fair share',
 };

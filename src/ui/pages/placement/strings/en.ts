@@ -3,7 +3,7 @@ import type { ExampleId } from '#app/tool-pages/placement/examples.ts';
 import { defineStrings } from '#model/language.ts';
 import type { KeyPlan } from '#placement/lab/keys.ts';
 import type { Change, Plan } from '#placement/lab/plan.ts';
-import { conclusionEnglish, location, percent } from './en-conclusion.ts';
+import { conclusionEnglish, keyShare, location } from './en-conclusion.ts';
 
 const en = {
   text: 'See how real systems assign keys to servers with hash rings, tables and ranges. Add a server and watch which keys move.',
@@ -54,7 +54,7 @@ const en = {
     },
     'article-modulo': {
       title: 'MD5 mod 100 becomes mod 101',
-      watch: 'Adding one shard moves 99 % of all keys. Jump hash moves 1 %.',
+      watch: 'Adding one shard moves 99% of all keys. Jump hash moves 1%.',
     },
     'virtual-nodes': {
       title: '1 versus 100 virtual nodes',
@@ -285,7 +285,7 @@ const en = {
   },
   working: 'Computing…',
   failed: (why: string) => `The placement could not be computed: ${why}.`,
-  percent,
+  percent: keyShare,
   decimal: (value: number, digits: number) => value.toFixed(digits),
   bytes: (value: number) =>
     value < 1_000

@@ -27,7 +27,7 @@ const en = {
   cutLinks: (links: string) => `Cut: ${links}`,
   sides: (sides: string) => `Partition: ${sides}`,
   presets: { normal: 'Normal', slow: 'Slow', uneven: 'Uneven' },
-  percent: (percent: number) => `${percent} %`,
+  percent: (percent: number) => `${percent}%`,
   custom: 'Custom',
   apply: 'Apply',
   fields: { min: 'Minimum latency in ms', max: 'Maximum latency in ms', percent: 'Percentage' },

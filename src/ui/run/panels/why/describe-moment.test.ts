@@ -99,7 +99,7 @@ describe('describeMoment', () => {
     ['partition n1,n2 | n3,n4,n5', 'Partition: n1 n2 | n3 n4 n5'],
     ['cut n1>n2,n3-n4', 'Cut: n1 → n2 and n3 – n4'],
     ['clock n1 rate 2', 'n1’s clock runs at 2 ×'],
-    ['loss 12.5%', 'Messages are now lost with a probability of 12.5 %'],
+    ['loss 12.5%', 'Messages are now lost with a probability of 12.5%'],
     ['pause n1', 'n1 was paused'],
     ['restart n2', 'n2 restarted'],
   ])('manual action: %s', (choice, title) => {

@@ -90,7 +90,7 @@ const en = {
     cutOneWay: (from: string, to: string) => `cut from ${from} to ${to}`,
     held: 'held',
     slow: (min: number, max: number) => (min === max ? `${min} ms` : `${min}–${max} ms`),
-    lossy: (percent: number) => `${percent} % lost`,
+    lossy: (percent: number) => `${percent}% lost`,
   },
   crowd: (more: number) => `and ${formatNumber(more)} more messages in flight`,
   groups: (sizes: string) => `Partition ${sizes}`,

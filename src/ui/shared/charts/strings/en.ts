@@ -6,7 +6,7 @@ const en = {
   keys: (action: string) => `Use the arrow keys to read values. Enter: ${action}.`,
   goTo: 'Go to this time',
   seconds: (seconds: string) => `${seconds} s`,
-  percent: (number: string) => `${number} %`,
+  percent: (number: string) => `${number}%`,
   interval: (from: string, to: string) => `${from}–${to} s`,
   noData: 'No data yet.',
   notRunning: 'not running',

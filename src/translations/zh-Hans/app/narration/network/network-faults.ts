@@ -1,9 +1,8 @@
+import { percent } from '#base/english.ts';
 import type { networkFaultStrings } from '#app/narration/network/strings/en.ts';
 import type { LinkGroup } from '#app/run/link-groups.ts';
 import { translate } from '#model/translation.ts';
 import { zh } from '#translations/zh-Hans/zh-text.ts';
-
-const percent = (share: number): string => `${Number((share * 100).toPrecision(4))}%`;
 
 function messages(on: LinkGroup | null): string {
   if (on === null) return '消息';
@@ -15,10 +14,10 @@ function messages(on: LinkGroup | null): string {
 }
 
 export const table = translate<typeof networkFaultStrings>('network-faults', {
-  loss: (on, share) => zh`${on === null ? '' : messages(on)}丢包率 ${percent(share)}`,
+  loss: (on, share) => zh`${on === null ? '' : messages(on)}丢包率 ${percent(share, 2)}`,
   slow: (on) => (on.kind === 'server' ? zh`${on.node} 的链路很慢` : zh`${messages(on)}很慢`),
   latency: (on, min, max) => zh`${messages(on)}延迟为 ${min === max ? min : `${min}–${max}`} ms`,
-  duplication: (share) => zh`消息重复率 ${percent(share)}`,
+  duplication: (share) => zh`消息重复率 ${percent(share, 2)}`,
   reordering: '消息可能乱序',
   clock: (node, rate) => zh`${node} 的时钟以 ${rate} 倍速运行`,
   heldLinks: (on) => zh`${messages(on)}被扣留`,

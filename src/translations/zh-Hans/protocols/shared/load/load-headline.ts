@@ -1,4 +1,4 @@
-import { formatNumber } from '#base/english.ts';
+import { formatNumber, percent } from '#base/english.ts';
 import { MOST_OUTAGES, type OutageCause } from '#model/load/outage.ts';
 import type { Millis } from '#model/protocol.ts';
 import { translate } from '#model/translation.ts';
@@ -10,8 +10,8 @@ const MOST_NAMED = 4;
 const rounded = (value: number) => formatNumber(value < 10 ? Math.round(10 * value) / 10 : Math.round(value));
 const time = (ms: Millis) => (ms < 1_000 ? `${Math.round(ms)} ms` : `${formatNumber(Math.round(ms / 100) / 10)} s`);
 const instant = (at: Millis) => `${formatNumber(at / 1_000)} s`;
-const percent = (share: number) =>
-  share < 0.001 ? '不到 0.1%' : share > 0.99 && share < 1 ? '超过 99%' : `${rounded(100 * share)}%`;
+const errorShare = (share: number) =>
+  share > 0.99 && share < 1 ? '超过 99%' : share < 0.001 ? '不到 0.1%' : percent(share);
 const names = (nodes: readonly string[]) =>
   nodes.length <= MOST_NAMED ? list(nodes) : zh`${list(nodes.slice(0, 2))} 等 ${nodes.length} 个节点`;
 const wasFor = (state: string, length: Millis, isOngoing: boolean) =>
@@ -104,7 +104,7 @@ export const table = translate<typeof headlineStrings>('load-headline', {
     const silence = outages.some(({ part }) => part === 'clients') ? '没有得到响应' : '超时';
     const ending = errors === unknown ? silence : errors === refused ? '被拒绝' : '失败';
     const more = waiting > 0 ? zh`，另有 ${formatNumber(waiting)} 个仍在等待` : '';
-    return zh`${formatNumber(errors)} 个请求（${percent(errors / begun)}）${ending}${more}`;
+    return zh`${formatNumber(errors)} 个请求（${errorShare(errors / begun)}）${ending}${more}`;
   },
   afterLines: (lines) => zh`此前执行了${lines}`,
   untraced: (count) => zh`有 ${count} 个错误无法归因于某一个故障。`,

@@ -1,10 +1,10 @@
-import { formatNumber } from '#base/english.ts';
+import { formatNumber, percent } from '#base/english.ts';
 import { translate } from '#model/translation.ts';
 import type { Change } from '#placement/lab/plan.ts';
 import { list, zh } from '#translations/zh-Hans/zh-text.ts';
 import type { placementViewStrings } from '#ui/pages/placement/strings/en.ts';
 
-const percent = (share: number): string => `${(100 * share).toFixed(share > 0 && share < 0.0995 ? 2 : 1)}%`;
+const keyShare = (share: number): string => percent(share, share < 0.1 ? 2 : 1);
 
 const amount = (unit: string, count: string): string =>
   unit === 'keys' ? `存储 ${count} 个键` : `收到 ${count} 个请求`;
@@ -36,21 +36,22 @@ export const table = translate<typeof placementViewStrings>('placementView', {
     noResult: '按当前设置无法分配这些键。',
     allDown: '所有节点都已宕机，没有键可用。',
     withScheme: ({ title }, clause) => zh`采用 ${title} 时，${clause}。`,
-    moves: (change, share) => zh`${describeChange(change)} 后，${percent(share)} 的键要迁移。`,
+    moves: (change, share) => zh`${describeChange(change)} 后，${keyShare(share)} 的键要迁移。`,
     owners: (keys) => `${keys.map(({ name, replicas }) => zh`键 ${name} 归节点 ${replicas[0]}`).join('，')}。`,
     movesKeys: (change, keys, from, to) =>
       zh`${describeChange(change)} 后，键 ${list(keys)} 从节点 ${from} 迁到节点 ${to}。`,
     changesOwners: (change, moved, keys) => zh`${describeChange(change)} 后，${keys} 个键中有 ${moved} 个改变归属。`,
     newReplicas: (copied, keys) => zh`${keys} 个键中有 ${copied} 个得到了新副本。`,
-    baselineMoves: (title, share) => zh`${title} 要迁移 ${percent(share)}。`,
-    moduloSkips: (skipped, resized) => zh`哈希取模要迁移 ${percent(skipped)}，若 N 随之改变则是 ${percent(resized)}。`,
-    evenSplit: (share) => zh`要保持键均匀分布，需迁移 ${percent(share)}。`,
-    otherMoves: (share) => zh`要迁移 ${percent(share)}`,
-    keysMove: (share) => zh`${percent(share)} 的键要迁往其他节点`,
-    ideal: (share) => zh`理想值是 ${percent(share)}。`,
-    copies: (copies, share) => zh`算上每个键的 ${copies} 个副本，要迁移 ${percent(share)}。`,
+    baselineMoves: (title, share) => zh`${title} 要迁移 ${keyShare(share)}。`,
+    moduloSkips: (skipped, resized) =>
+      zh`哈希取模要迁移 ${keyShare(skipped)}，若 N 随之改变则是 ${keyShare(resized)}。`,
+    evenSplit: (share) => zh`要保持键均匀分布，需迁移 ${keyShare(share)}。`,
+    otherMoves: (share) => zh`要迁移 ${keyShare(share)}`,
+    keysMove: (share) => zh`${keyShare(share)} 的键要迁往其他节点`,
+    ideal: (share) => zh`理想值是 ${keyShare(share)}。`,
+    copies: (copies, share) => zh`算上每个键的 ${copies} 个副本，要迁移 ${keyShare(share)}。`,
     bothCopies: (copies, first, second) =>
-      zh`算上每个键的 ${copies} 个副本，两个方案分别迁移 ${percent(first)} 和 ${percent(second)}。`,
+      zh`算上每个键的 ${copies} 个副本，两个方案分别迁移 ${keyShare(first)} 和 ${keyShare(second)}。`,
     withDown: (ids, clause) =>
       ids.length === 0
         ? zh`所有节点都已恢复，${clause}。`
@@ -70,7 +71,7 @@ export const table = translate<typeof placementViewStrings>('placementView', {
     level: (unit, load) => `每个节点都${amount(unit, formatNumber(load))}`,
     between: (unit, low, high) => `各节点${amount(unit, `${formatNumber(low)} 到 ${formatNumber(high)}`)}`,
     fairShare: (load) => zh`应得份额是 ${formatNumber(Number(load.toFixed(load < 10 ? 2 : 0)))} 个。`,
-    disagree: (share) => zh`${percent(share)} 的键在两个方案中归属不同。`,
+    disagree: (share) => zh`${keyShare(share)} 的键在两个方案中归属不同。`,
     excess: (unit, id, times) =>
       zh`${id} ${unit === 'keys' ? '存储的键' : '收到的请求'}${times < 2 ? `比应得份额多 ${Math.round(100 * (times - 1))}%` : `是应得份额的 ${times.toFixed(1)} 倍`}`,
     newestOnOne: (count, id) => zh`最新的 ${formatNumber(count)} 个键全都落在 ${id} 上`,
@@ -298,7 +299,7 @@ export const table = translate<typeof placementViewStrings>('placementView', {
   badges: { moved: '的键已迁移', someCopy: '缺少副本', majority: '失去多数派', everyCopy: '没有可用副本' },
   working: '正在计算…',
   failed: (why) => zh`无法计算数据分布：${why}。`,
-  percent,
+  percent: keyShare,
   decimal: (value, digits) => value.toFixed(digits),
   bytes: (value) =>
     value < 1_000

@@ -152,7 +152,7 @@ const en = {
     share: 'share',
     load: 'its shards’ past requests',
     /** A share from 0 to 1. */
-    percent: (share: number) => `${Math.round(share * 100)} %`,
+    percent: (share: number) => `${Math.round(share * 100)}%`,
     /** Shown when there is nothing to count. */
     unknown: '–',
   },
