@@ -30,19 +30,38 @@ export interface Lines<F = Fact> {
 
 export function chooseLines<F extends Fact>(
   conclusion: Omit<Conclusion, 'facts'> & { readonly facts: readonly F[] },
-  { question, isCompact = false, isPoint = false, hasIdleHint = false }: Room,
+  room: Room,
 ): Lines<F> {
-  const isAnswered = conclusion.rank === 'answer';
-  const answer = isAnswered || question === null ? undefined : conclusion.facts.find(({ rank }) => rank === 'answer');
-  const room = isCompact ? 0 : MOST_LINES - Number(isPoint) - Number(question !== null);
+  const isHeadlineAnswer = conclusion.rank === 'answer';
+  const needsAnswer = room.question !== null && !isHeadlineAnswer;
+  const answer = needsAnswer ? conclusion.facts.find(({ rank }) => rank === 'answer') : undefined;
+  const factLines = countFactLines(room);
   const facts = conclusion.facts
     .filter((fact) => fact !== answer)
-    .filter(({ isEssential }, index) => index < room || isEssential);
+    .filter(({ isEssential }, index) => index < factLines || isEssential);
   const shown = answer === undefined ? facts : [...facts, answer];
-  const free = (isCompact ? 1 : MOST_LINES) - shown.length - Number(isPoint) - Number(isAnswered && !isCompact);
-  const showsIdleHint = hasIdleHint && free > 0;
-  const hasFreeLine = free > Number(showsIdleHint);
-  return { facts, answer, showsIdleHint, hasFreeLine, reasons: listReasons(conclusion, shown) };
+  let freeLines = countLines(room, isHeadlineAnswer) - shown.length;
+  const showsIdleHint = room.hasIdleHint === true && freeLines > 0;
+  if (showsIdleHint) freeLines -= 1;
+  return { facts, answer, showsIdleHint, hasFreeLine: freeLines > 0, reasons: listReasons(conclusion, shown) };
+}
+
+/** The lines that ordinary facts may fill. Essential facts are shown even if there is none. */
+function countFactLines({ question, isCompact, isPoint }: Room): number {
+  if (isCompact) return 0;
+  let lines = MOST_LINES;
+  if (isPoint) lines -= 1;
+  if (question !== null) lines -= 1;
+  return lines;
+}
+
+/** The lines that the facts, the answer and the hints share. */
+function countLines({ isCompact, isPoint }: Room, isHeadlineAnswer: boolean): number {
+  let lines = isCompact ? 1 : MOST_LINES;
+  if (isPoint) lines -= 1;
+  // The question is then shown above the headline. The compact layout does not take that line from the ones below.
+  if (isHeadlineAnswer && !isCompact) lines -= 1;
+  return lines;
 }
 
 function listReasons({ text, facts, lines, details }: Conclusion, shown: readonly Fact[]): readonly string[] {
