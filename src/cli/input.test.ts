@@ -220,7 +220,8 @@ describe('mutated input gives a result or a clear error', () => {
       try {
         found = readList(text).flatMap((row) => row.link ?? []);
       } catch (error) {
-        return expect((error as Error).message).toMatch(/^line \d+: a cell begins with a quotation mark/);
+        expect((error as Error).message).toMatch(/^line \d+: a cell begins with a quotation mark/);
+        return;
       }
       if (text.includes(`;Ann;${link}\n`) && !/^\W*#/m.test(text)) expect(found).toContain('s=2.abc&t=1');
     };

@@ -81,9 +81,9 @@ test('lost writes come before the outage, which is still told', () => {
 
 test.each<[string, RegExp]>([
   ['', /^\d+ requests per second succeeded, with a p99 latency of \d+ ms\.$/],
-  ['2s crash s2\n3s restart s2', /^s2 was down for 1 s, and \d+ requests \(.* %\) /],
+  ['2s crash s2\n3s restart s2', /^s2 was down for 1 s, and \d+ requests \(.*\d%\) /],
   ['2s pause s2', /^s2 has been paused for 2 s, and \d+ requests are still waiting\.$/],
-  ['2s request s2 fail 50%', /^\d+ requests \(.* %\) failed, after “request s2 fail 50%” at 2 s\.$/],
+  ['2s request s2 fail 50%', /^\d+ requests \(.*\d%\) failed, after “request s2 fail 50%” at 2 s\.$/],
   ['2s pause lb1\n2003ms resume lb1', /^Balancer lb1 was unavailable for 3 ms, because it was paused\.$/],
 ])('a pool with the plan %j gets the headline %s', (plan, text) => {
   expect(measure(balancer, balancerScenario({ rate: 40 }, plan)).headline.text).toMatch(text);
@@ -115,7 +115,7 @@ test.each([
 test.each<[string, RegExp]>([
   ['3s loss 20%; 4s loss 0%', /timed out, after “loss 20%” at 3 s\.$/],
   ['4s slow c1-lb1 800ms', /^Throughput fell from \d+ to \d per second, after “slow c1-lb1 800ms” at 4 s\.$/],
-  ['2s crash s1; 4s crash s2', /^s1 has been down for 7 s, and \d+ requests \(.* %\) were rejected\.$/],
+  ['2s crash s1; 4s crash s2', /^s1 has been down for 7 s, and \d+ requests \(.*\d%\) were rejected\.$/],
   [
     '2s request s2 fail 100%; 5s pause lb1; 5100ms resume lb1; 5200ms duplication 1%',
     /failed, after “request s2 fail 100%” at 2 s\.$/,

@@ -197,5 +197,5 @@ test.each([
 
 test('the columns stay aligned beside Chinese names', async () => {
   const { out } = await grade('--challenge 1', ['李小明,#s=2.AAAA', 'Ann,#s=2.AAAA']);
-  expect(out).toMatch(/^1 +李小明  challenge.*\n2 +Ann     challenge/m);
+  expect(out).toMatch(/^1 +李小明  - .*\n2 +Ann     - /m);
 });

@@ -55,7 +55,7 @@ test.each<[string, Scenario['config'], string, RegExp]>([
     'a storm late in the run',
     { rate: 20, shards: 1 },
     '2s request c1 load 400/s',
-    /was [3-7]\d % busy with on average \d\d calls/,
+    /was [3-7]\d% busy with on average \d\d calls/,
   ],
   ['a lock', { ...CROWD, serviceTime: 1, workload: 'ycsb-f', locks: 'fenced', keys: 1 }, '', /lock contention/],
   ['the balancer', { ...CROWD, serviceTime: 1, maxConnections: 1 }, '', /connection limit of lb1/],

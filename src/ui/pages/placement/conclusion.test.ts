@@ -90,7 +90,7 @@ test('after a failure, hash mod N does not seem to beat the ring', () => {
   const [failed, removed] = [fail('n2'), { type: 'remove', id: 'n2' } as const].map(
     (change) => tell('first', { keys: FEW, changes: [change] })[0]!,
   );
-  expect(failed).toContain(`, or ${/mod N moves (.* %)/.exec(removed!)![1]} if N changes.`);
+  expect(failed).toContain(`, or ${/mod N moves (.*%)/.exec(removed!)![1]} if N changes.`);
 });
 
 test('the names on a ring stay at their virtual nodes when a server joins', () => {
