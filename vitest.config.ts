@@ -113,6 +113,7 @@ export default defineConfig({
             'sucrase',
             '@jridgewell/sourcemap-codec',
             'valibot',
+            'fflate/browser',
           ],
           exclude: ['@jitl/quickjs-wasmfile-release-sync'],
           rolldownOptions: { transform: { define: { 'process.env.NODE_ENV': '"production"' } } },

@@ -38,7 +38,7 @@ test('a truncated or extended link gives a load error', async () => {
 });
 
 test('a zip bomb is rejected', async () => {
-  const bomb = await deflated(' '.repeat(20_000_000));
+  const bomb = deflated(' '.repeat(20_000_000));
   expect(bomb.length).toBeLessThan(50_000);
   expect((await decodeLink(PLUGINS, `s=1.AAAA${toBase64url(Uint8Array.from([0, ...bomb]))}`)).loadError?.kind).toBe(
     'too-large',

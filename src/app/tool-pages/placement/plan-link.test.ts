@@ -16,7 +16,7 @@ const whole = (plan: Plan): Plan => ({
     settings: completeSettings(schemeNamed(pane!.scheme)!, pane!.settings),
   })) as unknown as Plan['panes'],
 });
-const packed = async (value: unknown): Promise<string> => `p=1.${toBase64url(await deflated(JSON.stringify(value)))}`;
+const packed = async (value: unknown): Promise<string> => `p=1.${toBase64url(deflated(JSON.stringify(value)))}`;
 
 describe.each(EXAMPLES)('the example $id', ({ plan }) => {
   test('survives a round trip through its URL, including its position', async () => {

@@ -98,7 +98,7 @@ export async function encodePlan({ plan, at, follow }: LinkedPlan): Promise<stri
     ...pane!,
     settings: completeSettings(schemeNamed(pane!.scheme)!, pane!.settings),
   }));
-  const packed = toBase64url(await deflated(JSON.stringify({ ...plan, panes })));
+  const packed = toBase64url(deflated(JSON.stringify({ ...plan, panes })));
   // The key is not last, because punctuation after the link would become part of it.
   return `p=1.${packed}${follow === null ? '' : `&key=${encodeLinkText(follow)}`}&at=${at}`;
 }

@@ -3,7 +3,7 @@ import type { Handout } from '#app/play/handout.ts';
 import type { Link } from '#app/share/codec.ts';
 import { linkToHandout } from '#app/share/handout-link.ts';
 
-/** The readers' link, which follows every keystroke. It is null until the first one has been compressed. */
+/** The readers' link, which follows every keystroke. It is null until the first one is ready. */
 export function useHandoutLink({ title, runs }: Handout): Link | null {
   const [link, setLink] = useState<Link | null>(null);
   useEffect(() => {

@@ -4,7 +4,7 @@ import { commandFor } from '#app/play/steps/command-text.ts';
 import { planOf } from '#app/play/steps/plan-text.ts';
 import type { Row } from '#app/play/steps/rows.ts';
 import { stepStrings } from '#app/play/steps/strings/en.ts';
-import { copyText } from '#ui/shared/copy/copy-text.ts';
+import { useCopy } from '#ui/shared/copy/use-copy.tsx';
 import controls from '#ui/shared/theme/controls.module.css';
 import { useLab, useStrings } from '#ui/shared/use-lab.ts';
 import styles from './steps.module.css';
@@ -21,6 +21,7 @@ interface Prepared {
 export function CopyButtons({ rows }: { readonly rows: readonly Row[] }) {
   const lab = useLab();
   const strings = useStrings(stepStrings).copy;
+  const copier = useCopy();
   const [status, setStatus] = useState<{ readonly rows: readonly Row[]; readonly result: Result }>();
   const preparePlan = async (): Promise<Prepared> => {
     const { branch } = lab.store.getState();
@@ -36,7 +37,7 @@ export function CopyButtons({ rows }: { readonly rows: readonly Row[] }) {
     setStatus(undefined);
     // The clipboard keeps its contents if the promise of the text is rejected.
     const promised = preparing.then(({ text }) => text ?? Promise.reject(new Error('There is nothing to copy.')));
-    const isCopied = await copyText(promised).catch(() => false);
+    const isCopied = await copier.copy(promised).catch(() => false);
     const { text, result } = await preparing;
     setStatus({ rows, result: isCopied || text === null ? result : 'refused' });
   };
@@ -53,6 +54,7 @@ export function CopyButtons({ rows }: { readonly rows: readonly Row[] }) {
       <p className={styles.hint} role="status">
         {status?.rows === rows && strings.results[status.result]}
       </p>
+      {status?.rows === rows && status.result === 'refused' && copier.notice}
     </>
   );
 }

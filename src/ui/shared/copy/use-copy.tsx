@@ -12,10 +12,10 @@ const CONFIRMATION_MS = 2_000;
 
 interface Copier {
   readonly isCopied: boolean;
-  /** For buttons in dialogs, which show `LinkWarnings` themselves. */
-  readonly copy: (text: string) => Promise<void>;
+  /** For buttons in dialogs, which show `LinkWarnings` themselves. Returns whether the browser allowed it. */
+  readonly copy: (text: string | Promise<string>) => Promise<boolean>;
   /** Copies the link with this fragment, including its `#`. Any warning appears beside `button`. */
-  readonly copyLink: (button: Element, fragment: string | Promise<string>) => Promise<void>;
+  readonly copyLink: (button: Element, fragment: string | Promise<string>) => Promise<boolean>;
   /** Render this after the button. */
   readonly notice: ReactNode;
 }
@@ -29,10 +29,11 @@ export function useCopy({ offersFile = false } = {}): Copier {
     const timer = setTimeout(() => setCopies(0), CONFIRMATION_MS);
     return () => clearTimeout(timer);
   }, [copies]);
-  const copy = async (text: Promise<string>, button: Element | null): Promise<void> => {
+  const copy = async (text: Promise<string>, button: Element | null): Promise<boolean> => {
     const isCopied = await copyText(text);
     setResult({ text: await text, isCopied, button });
     setCopies((count) => (isCopied ? count + 1 : 0));
+    return isCopied;
   };
   const toUrl = async (fragment: string | Promise<string>) => pageAddress(lab.store.getState()) + (await fragment);
   return {
