@@ -14,17 +14,18 @@ const SLICE_MS = 30;
 
 /**
  * `loadError` says why the run ended early or diverged, if it did. `progress` receives a fraction from 0 to 1. The
- * replay stops at virtual time `until` if that comes before the end of the run.
+ * replay stops at virtual time `until` if that comes before the end of the run. It extends `beginning`, if given.
  */
 export async function replayInSlices(
   plugin: ProtocolPlugin,
   shared: Shared,
   progress: (share: number) => void,
   until: Millis = Infinity,
+  beginning?: Branch,
 ): Promise<{ readonly branch: Branch; readonly loadError: LoadError | null }> {
   const { scenario, length } = shared.trace;
-  const branch = firstBranch(plugin, scenario, shared.origin);
-  const run = replaying(plugin, shared);
+  const branch = beginning ?? firstBranch(plugin, scenario, shared.origin);
+  const run = replaying(plugin, shared, beginning?.moments.at(-1)!.world);
   const pause = slices(SLICE_MS);
   for (let next = run.next(); ; next = run.next()) {
     if (next.done === true) {

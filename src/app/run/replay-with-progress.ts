@@ -10,11 +10,12 @@ export async function replayWithProgress(
   store: StoreApi<RunState>,
   plugin: ProtocolPlugin,
   shared: Shared,
+  beginning?: Branch,
 ): Promise<{ readonly branch: Branch; readonly loadError: LoadError | null }> {
   store.setState({ progress: 0 });
   try {
     const { replayInSlices } = await import('./replay-in-slices.ts');
-    return await replayInSlices(plugin, shared, (progress) => store.setState({ progress }));
+    return await replayInSlices(plugin, shared, (progress) => store.setState({ progress }), Infinity, beginning);
   } finally {
     store.setState({ progress: null });
   }

@@ -24,10 +24,14 @@ export interface Replayed {
 
 /**
  * Yields each moment, starting with the initial one, so that the caller can show progress. Returns the result of the
- * replay.
+ * replay. `start` is a world of the run from which to go on.
  */
-export function* replaying(plugin: ProtocolPlugin, shared: Shared): Generator<Moment, Replayed> {
-  const { trace, checksum, origin, moments } = shared;
+export function* replaying(
+  plugin: ProtocolPlugin,
+  shared: Shared,
+  start = shared.origin?.world,
+): Generator<Moment, Replayed> {
+  const { trace, checksum, moments } = shared;
   if (moments !== undefined) {
     yield* moments;
     return { trace, loadError: null };
@@ -45,7 +49,7 @@ export function* replaying(plugin: ProtocolPlugin, shared: Shared): Generator<Mo
     return null;
   };
   let world: World | null = null;
-  for (const moment of play(plugin.protocol, scenario, scheduler, length, origin?.world)) {
+  for (const moment of play(plugin.protocol, scenario, scheduler, length, start)) {
     ({ world } = moment);
     yield moment;
   }

@@ -79,6 +79,7 @@ test.each(linesOf('addresses').map((line) => line.split(' ')))('%s opens the vie
 
 test.each(blocksOfKind(BLOCKS, 'placement'))('the placement tool opens with %s', async (hash, fields) => {
   await labInFakePage(hash);
+  vi.stubGlobal('history', { state: null, replaceState: () => {} });
   // The store exists once per page, and test files share their modules.
   const before = placement.getState();
   onTestFinished(() => placement.setState(before, true));

@@ -6,9 +6,11 @@ import { flushSync } from 'react-dom';
 import { createRoot } from 'react-dom/client';
 import type { Lab } from '#app/lab.ts';
 import { handoutOf } from '#app/play/handout.ts';
+import { draftsOf } from '#app/screen/drafts.ts';
 import { keepPreferences } from '#app/screen/preferences.ts';
 import { waitUntil } from '#app/screen/wait-until.ts';
 import { openFirstRun } from '#app/site/address/first-run.ts';
+import { completeChange } from '#app/site/address/pace.ts';
 import { resumeRemarks } from '#app/site/address/remarks-entry.ts';
 import { syncAddress } from '#app/site/address/sync-address.ts';
 import type { LabState } from '#app/state.ts';
@@ -41,6 +43,8 @@ export async function showLab(
   element: HTMLElement,
   reveal: () => void,
 ): Promise<void> {
+  const [navigation] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];
+  completeChange(draftsOf(lab), navigation?.type === 'reload');
   const { hash } = location;
   const { embedded } = lab.store.getState();
   let isRendered = false;

@@ -15,7 +15,6 @@ beforeEach(reset);
 afterEach(() => {
   stop();
   reset();
-  vi.useRealTimers();
   vi.unstubAllGlobals();
 });
 
@@ -45,16 +44,10 @@ const planIn = async (hash: string) => (await decodePlan(hash.split('?')[1]!)) a
 const keysOnScreen = () => ownKeysIn(placement.getState().plan.keys);
 const keyBox = () => latestOwnKeys(placement.getState())?.text;
 
-test('a change while the link is being compressed is written too', async () => {
-  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+test('the last of several quick changes is written', async () => {
   const { location } = visit('#placement');
   followKey('first');
-  vi.runOnlyPendingTimers();
   followKey('second');
-  await placementLink();
-  await placementLink();
-  vi.runOnlyPendingTimers();
-  vi.useRealTimers();
   await vi.waitFor(() => expect(location.hash).toMatch(/&key=second&at=\d+$/), PATIENCE);
 });
 

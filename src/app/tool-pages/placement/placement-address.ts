@@ -5,7 +5,8 @@
  */
 import type { Language } from '#model/language.ts';
 import { explain, detailed } from '#app/share/strings/strings.ts';
-import { delayOfEdit } from '#app/site/address/pace.ts';
+import { Drafts } from '#app/screen/drafts.ts';
+import { cancelReplacement, replaceEntry } from '#app/site/address/pace.ts';
 import { newMembers, rosterOf } from '#placement/lab/plan.ts';
 import type { LoadError } from '#app/share/strings/load-error.ts';
 import { PLACEMENT_ADDRESS } from './example-address.ts';
@@ -50,21 +51,14 @@ function openEntry({ plan, at, follow }: LinkedPlan, needsOwnKeys: boolean, stat
 }
 
 /** Keeps the URL up to date. Returns a function that stops it. */
-export function followPlacement(language: Language): () => void {
-  let timer: ReturnType<typeof setTimeout> | null = null;
+export function followPlacement(language: Language, drafts = new Drafts(true)): () => void {
   let written = '';
+  let isStopped = false;
   const write = async (): Promise<void> => {
-    const due = timer;
-    const { state, hash } = await createEntry();
-    // If the plan changed during compression, this link is out of date and another write is already scheduled.
-    if (timer !== due || !OWN_ADDRESS.test(location.hash)) return;
-    timer = null;
-    written = hash;
-    history.replaceState(state, '', hash);
-  };
-  const soon = (): void => {
-    if (timer !== null) clearTimeout(timer);
-    timer = setTimeout(() => void write(), delayOfEdit());
+    const entry = await createEntry();
+    if (isStopped || !OWN_ADDRESS.test(location.hash)) return;
+    written = entry.hash;
+    replaceEntry(drafts, entry);
   };
   const read = async (): Promise<void> => {
     const query = OWN_ADDRESS.exec(location.hash)?.[1];
@@ -80,14 +74,14 @@ export function followPlacement(language: Language): () => void {
   };
   const onHash = (): void => void read();
   const stop = placement.subscribe((state, before) => {
-    if ((['plan', 'draft', 'at', 'follow'] as const).some((part) => state[part] !== before[part])) soon();
+    if ((['plan', 'draft', 'at', 'follow'] as const).some((part) => state[part] !== before[part])) void write();
   });
   window.addEventListener('hashchange', onHash);
   onHash();
   return () => {
     stop();
-    if (timer !== null) clearTimeout(timer);
-    timer = null;
+    isStopped = true;
+    cancelReplacement();
     window.removeEventListener('hashchange', onHash);
   };
 }

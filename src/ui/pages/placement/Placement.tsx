@@ -27,7 +27,7 @@ export function Placement({ title }: PageProps) {
   const lab = useLab();
   useEffect(() => draftsOf(lab).follow('placement', placement, ['ownKeys']), [lab]);
   useEffect(() => startPlacementStats(), []);
-  useEffect(() => followPlacement(language), [language]);
+  useEffect(() => followPlacement(language, draftsOf(lab)), [lab, language]);
   // The lesson ends when the page closes.
   useEffect(() => () => placementLesson.setState(null, true), []);
   if (lesson === null) return <Workbench title={title} />;

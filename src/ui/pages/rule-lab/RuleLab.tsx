@@ -1,6 +1,7 @@
 /** The rules of one subject or of all: what each is for, what is violated without it, and a run that shows it. */
-import { useDeferredValue, useEffect, useRef, useState } from 'react';
-import { delayOfEdit } from '#app/site/address/pace.ts';
+import { useDeferredValue, useState } from 'react';
+import { draftsOf } from '#app/screen/drafts.ts';
+import { replaceEntry } from '#app/site/address/pace.ts';
 import { VIOLATIONS } from '#app/tool-pages/rule-lab/violations.ts';
 import { subjectStrings } from '#app/site/subjects/strings/en.ts';
 import { groupByFamily, KEY_PLACEMENT } from '#app/site/subjects/subjects.ts';
@@ -9,7 +10,7 @@ import { usePlugins, type LoadedPlugin } from '#ui/shared/loading/plugins.ts';
 import { useSubjects } from '#ui/shared/loading/subjects.ts';
 import { ViewFrame, type PageProps } from '#ui/shared/page/ViewFrame.tsx';
 import controls from '#ui/shared/theme/controls.module.css';
-import { useLabState, useStrings } from '#ui/shared/use-lab.ts';
+import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import { matches, rowsOf, type Row } from './rows.ts';
 import styles from './rule-lab.module.css';
 import { RuleRow } from './RuleRow.tsx';
@@ -30,21 +31,16 @@ export function RuleLab({ title, path, query }: PageProps) {
   const [chosen, setChosen] = useState([path, current].find(isChoice) ?? ALL);
   const [typed, setTyped] = useState(new URLSearchParams(query).get('find') ?? '');
   usePageLink(() => addressOf(chosen, typed));
-  const timer = useRef<number>(undefined);
-  useEffect(() => () => clearTimeout(timer.current), []);
-  const writeAddress = (subject: string, filter: string): void => {
-    clearTimeout(timer.current);
-    timer.current = undefined;
-    history.replaceState(history.state, '', addressOf(subject, filter));
-  };
+  const drafts = draftsOf(useLab());
+  const writeAddress = (subject: string, filter: string): void =>
+    replaceEntry(drafts, { hash: addressOf(subject, filter), state: history.state });
   const choose = (subject: string): void => {
     setChosen(subject);
     writeAddress(subject, typed);
   };
   const type = (filter: string): void => {
     setTyped(filter);
-    clearTimeout(timer.current);
-    timer.current = window.setTimeout(() => writeAddress(chosen, filter), delayOfEdit());
+    writeAddress(chosen, filter);
   };
   return (
     <ViewFrame title={title} text={strings.text}>
@@ -73,7 +69,6 @@ export function RuleLab({ title, path, query }: PageProps) {
           placeholder={strings.search}
           value={typed}
           onChange={(event) => type(event.target.value)}
-          onBlur={() => timer.current !== undefined && writeAddress(chosen, typed)}
         />
       </div>
       <List key={chosen} only={chosen === ALL ? undefined : chosen} sought={useDeferredValue(typed)} />
