@@ -75,3 +75,23 @@ test('a file can be created, renamed, deleted and restored', async ({ lab, page 
   await page.getByRole('region', { name: 'Code editor' }).getByRole('button', { name: 'Undo', exact: true }).click();
   await expect(page.locator('[data-place=storage]')).toHaveText('Saved');
 });
+
+test('an unsent step survives a reload', async ({ lab, page }) => {
+  await lab.openRun({ length: 20, open: 'steps' });
+  await page.getByRole('button', { name: 'Add a step', exact: true }).click();
+  const action = page.getByRole('textbox', { name: 'Action', exact: true });
+  await action.fill('crash n');
+  await page.reload();
+  await expect(action).toHaveValue('crash n');
+});
+
+test('a search of the user’s own protocol survives a reload', async ({ lab, page }) => {
+  await lab.open('#/examples/broadcast');
+  await expect(lab.root).toHaveAttribute('data-protocol', /^own-/);
+  await page.evaluate(() => window.lab.openDialog({ type: 'search' }));
+  await expect(page).toHaveURL(/\?own$/);
+  await page.getByLabel('Servers').fill('2');
+  await page.reload();
+  await expect(page.getByRole('combobox', { name: 'Protocol' })).toHaveValue(/^own/);
+  await expect(page.getByLabel('Servers')).toHaveValue('2');
+});

@@ -10,7 +10,7 @@ import { Stored, type Format } from './stored.ts';
 import { warnBeforeLeaving } from './unsaved.ts';
 
 /** A tab can store about five million characters in all. */
-const MAX_DRAFT_LENGTH = 1_000_000;
+export const MAX_DRAFT_LENGTH = 1_000_000;
 
 /** An empty number field holds NaN, which JSON lacks. */
 const NAN = '\0NaN';

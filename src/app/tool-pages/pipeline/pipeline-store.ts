@@ -1,4 +1,4 @@
-/** The state of the storage pipeline page. It outlives the page. A reload keeps the typed text, but not the files. */
+/** The state of the storage pipeline page. It outlives the page. */
 import { createStore } from 'zustand/vanilla';
 import { PIPELINE_LIMITS, type PipelineSettings, type StageName } from '#chunking/pipeline.ts';
 import { MD5_COLLISION, sampleLog } from '#chunking/samples.ts';

@@ -17,7 +17,6 @@ import { describeUnopened, useSearchAddress } from './use-search-address.ts';
 export function Explore({ title, query }: PageProps) {
   const lab = useLab();
   const strings = useStrings(exploreStrings);
-  const { known } = usePluginsWithOwn();
   const draft = useStore(exploration.store, (state) => state.draft);
   const current = useLabState(({ plugin }) => plugin.protocol.name);
   useEffect(() => {
@@ -29,6 +28,8 @@ export function Explore({ title, query }: PageProps) {
     exploration.turnTo(current, lab.store.getState().branch.scenario.off);
   }, [lab, current]);
   const linked = useSearchAddress(query);
+  const search = linked !== null && 'draft' in linked ? linked : null;
+  const { known } = usePluginsWithOwn(search?.own);
   const language = useLabState((state) => state.language);
   const plugin = known.find(({ name }) => name === draft.protocol)?.plugin ?? null;
   const error = useFormError(plugin, draft);
@@ -47,7 +48,6 @@ export function Explore({ title, query }: PageProps) {
     const state = exploration.store.getState();
     if (state.job === null || isOutdated(state)) start();
   });
-  const search = linked !== null && 'draft' in linked ? linked : null;
   const toStart = search?.starts && plugin !== null && search.draft.protocol === draft.protocol ? search : null;
   const started = useRef(toStart);
   useEffect(() => {

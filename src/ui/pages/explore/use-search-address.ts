@@ -1,14 +1,17 @@
 /** Keeps the search form and the page's address in sync. */
 import { useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
+import { pluginNamed } from '#app/plugins/plugins.ts';
+import { draftsOf, type Drafts } from '#app/screen/drafts.ts';
 import type { LoadError } from '#app/share/strings/load-error.ts';
 import { explain } from '#app/share/strings/strings.ts';
-import { delayOfEdit } from '#app/site/address/pace.ts';
+import { delayOfEdit, recordChange } from '#app/site/address/pace.ts';
 import { replacePageQuery } from '#app/site/address/page-query.ts';
-import { exploration, isUntouched } from '#app/tool-pages/explore/explore.ts';
+import { exploration, isUntouched, type ExploreDraft } from '#app/tool-pages/explore/explore.ts';
 import { decodeSearch, encodeSearch, type LinkedSearch } from '#app/tool-pages/explore/search-link.ts';
 import type { Language } from '#model/language.ts';
 import { isOwnName } from '#model/own-name.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
 import { plugins } from '#ui/shared/loading/plugins.ts';
 import { useLab } from '#ui/shared/use-lab.ts';
 import { exploreStrings } from './strings/en.ts';
@@ -18,11 +21,23 @@ export const SEARCH_PAGE = { name: 'search', path: 'tools/violations' } as const
 /** The query of a search of the user's own protocol, whose code the address does not hold. */
 const OWN_QUERY = 'own';
 
-type Opened = LinkedSearch | LoadError | { readonly kind: 'own-code-gone' } | null;
+/** `own` is the user's protocol, if it had to be loaded again. */
+type Opened =
+  | (LinkedSearch & { readonly own?: ProtocolPlugin })
+  | LoadError
+  | { readonly kind: 'own-code-gone' }
+  | null;
 
-async function readQuery(query: string): Promise<Opened> {
-  if (query !== OWN_QUERY) return decodeSearch(plugins(), query);
-  return isOwnName(exploration.store.getState().draft.protocol) ? null : { kind: 'own-code-gone' };
+/** The tab keeps a form that its address does not hold, either because it has the user's code or because it is newer. */
+const nameOfDraft = (query: string): string => `search ${query}`;
+
+async function readQuery(drafts: Drafts, query: string): Promise<Opened> {
+  if (query === OWN_QUERY && isOwnName(exploration.store.getState().draft.protocol)) return null;
+  const draft = drafts.get<ExploreDraft>(nameOfDraft(query));
+  if (draft === null) return query === OWN_QUERY ? { kind: 'own-code-gone' } : decodeSearch(plugins(), query);
+  if (!isOwnName(draft.protocol)) return { draft, starts: false };
+  const own = await pluginNamed(plugins(), draft.protocol);
+  return 'kind' in own ? own : { draft, starts: false, own };
 }
 
 /** Returns null unless the address could not be opened. */
@@ -43,24 +58,29 @@ export function useSearchAddress(query: string): Opened {
   useEffect(() => {
     if (query === synced.current.query) return undefined;
     let isWanted = true;
-    void readQuery(query).then((linked) => {
+    void readQuery(draftsOf(lab), query).then((linked) => {
       if (!isWanted) return;
       if (linked !== null && 'draft' in linked) exploration.open(linked.draft);
       synced.current = { query, draft: linked && exploration.store.getState().draft };
       setOpened(linked);
     });
     return () => void (isWanted = false);
-  }, [query]);
+  }, [lab, query]);
 
   useEffect(() => {
     if (query !== synced.current.query || draft === synced.current.draft) return undefined;
     let isWanted = true;
+    const drafts = draftsOf(lab);
+    drafts.set(nameOfDraft(query), draft);
     const write = async (): Promise<void> => {
       const isImplied = isUntouched(draft, plugins()[0]!.name);
       const next = isOwnName(draft.protocol) ? OWN_QUERY : isImplied ? '' : await encodeSearch(draft);
       if (!isWanted) return;
+      drafts.set(nameOfDraft(query), null);
+      if (next === OWN_QUERY) drafts.set(nameOfDraft(next), draft);
       synced.current = { query: next, draft };
       setOpened((last) => (last !== null && 'kind' in last ? null : last));
+      recordChange(drafts, { hash: `#/${SEARCH_PAGE.path}?${next}`, state: history.state }, true);
       replacePageQuery(lab, SEARCH_PAGE, next);
     };
     const timer = setTimeout(() => void write(), delayOfEdit());

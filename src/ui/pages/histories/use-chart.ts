@@ -3,8 +3,9 @@ import { useDeferredValue, useEffect, useMemo, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import { historyOf } from '#app/tool-pages/histories/history-store.ts';
 import type { OpenedHistory } from '#app/tool-pages/histories/open-history.ts';
+import { useKeptState } from '#ui/shared/use-kept-state.ts';
 import { useLab } from '#ui/shared/use-lab.ts';
-import { chartOf } from './chart/chart-model.ts';
+import { chartOf, hasTimes, keysOf } from './chart/chart-model.ts';
 import type { ChartHandle } from './chart/ChartView.tsx';
 import { foundIn } from './search.ts';
 import type { ChartOptions } from './Settings.tsx';
@@ -15,10 +16,18 @@ export const ZOOM = 1.6;
 const FIRST_LOOK: ChartOptions = { axis: 'order', key: null, showsOrder: false, query: '' };
 
 export function useChart(opened: OpenedHistory) {
-  const { bands } = useStore(historyOf(useLab()));
-  const [look, setLook] = useState(FIRST_LOOK);
+  const { bands, name } = useStore(historyOf(useLab()));
+  const [kept, setLook] = useKeptState(`history chart ${name} ${opened.events.length}`, FIRST_LOOK);
+  // The options may have been chosen for another history with the same name and length.
+  const fits = useMemo(
+    () =>
+      (kept.key === null || keysOf(opened.checkResult).includes(kept.key)) &&
+      (kept.axis === 'order' || hasTimes(opened.events)),
+    [kept.key, kept.axis, opened],
+  );
+  const look = fits ? kept : FIRST_LOOK;
   const { axis, key, showsOrder, query } = look;
-  const change = (part: Partial<ChartOptions>): void => setLook((was) => ({ ...was, ...part }));
+  const change = (part: Partial<ChartOptions>): void => setLook({ ...look, ...part });
   const chart = useRef<ChartHandle>(null);
   const search = useRef<HTMLInputElement>(null);
   const { checkResult, events } = opened;

@@ -5,6 +5,7 @@ import { useStore } from 'zustand';
 import { draftsOf } from '#app/screen/drafts.ts';
 import { replacePageQuery } from '#app/site/address/page-query.ts';
 import { EXPERIMENTS } from '#app/tool-pages/pipeline/experiments.ts';
+import { keepFiles } from '#app/tool-pages/pipeline/kept-files.ts';
 import { encodePipelineQuery } from '#app/tool-pages/pipeline/pipeline-address.ts';
 import {
   addFiles,
@@ -99,7 +100,9 @@ export function PipelinePage({ title, query }: PageProps) {
   const strings = useStrings(pipelineStrings);
   const experiment = useStore(pipeline, (state) => state.experiment);
   const isBusy = useStore(pipeline, (state) => state.isBusy);
+  const lab = useLab();
   useAddress(query);
+  useEffect(() => keepFiles(draftsOf(lab)), [lab]);
   useLocalContent(useStore(pipeline, hasOwnInput) ? 'input' : null);
   useEffect(() => watchPipeline(), []);
   const isDragging = useDroppedFiles(addFiles);

@@ -1,5 +1,5 @@
 /** Starts over with a number of servers or a list of their names. They are assigned to racks in turn. */
-import { useId, useState } from 'react';
+import { useId } from 'react';
 import { useStore } from 'zustand';
 import { placement, restartWith } from '#app/tool-pages/placement/placement-store.ts';
 import { readServerNames } from '#app/tool-pages/placement/server-names.ts';
@@ -20,8 +20,8 @@ const isWithin = (value: number, min: number, max: number): boolean =>
 export function StartOverForm() {
   const { members: strings } = useStrings(placementViewStrings);
   const { plan, at } = useStore(placement);
-  const [typedCount, setCount] = useState(membersAfter(plan, at).length);
-  const [racks, setRacks] = useState(0);
+  const [typedCount, setCount] = useKeptState('server count', membersAfter(plan, at).length);
+  const [racks, setRacks] = useKeptState('racks', 0);
   const [list, setList] = useKeptState('server names', '');
   const hint = useId();
   const { names, problem } = readServerNames(list);
@@ -33,8 +33,9 @@ export function StartOverForm() {
       <form
         onSubmit={(event) => {
           event.preventDefault();
-          if (fits)
-            restartWith(newMembers([], count, racks).map((one, index) => ({ ...one, id: names[index] ?? one.id })));
+          if (!fits) return;
+          restartWith(newMembers([], count, racks).map((one, index) => ({ ...one, id: names[index] ?? one.id })));
+          setCount(null);
         }}
       >
         <div className={styles.line}>

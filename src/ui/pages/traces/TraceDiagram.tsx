@@ -1,8 +1,9 @@
 /** A trace's diagram, with its search and legend. */
-import { useMemo, useRef, useState } from 'react';
+import { useMemo, useRef } from 'react';
 import { zoneText } from '#app/tool-pages/traces/note-format.ts';
 import { ZoomButtons } from '#ui/shared/drawing/ZoomButtons.tsx';
 import { Diagram, SearchField } from '#ui/shared/tool/Diagram.tsx';
+import { useKeptState } from '#ui/shared/use-kept-state.ts';
 import { useStrings } from '#ui/shared/use-lab.ts';
 import { BandLegend } from './Leaders.tsx';
 import { nextFound } from './navigation.ts';
@@ -15,7 +16,7 @@ export function TraceDiagram({ name, selection }: { readonly name: string; reado
   const strings = useStrings(traceViewStrings);
   const { execution, handle, selected, reveal } = selection;
   const { events, lanes, arrows, clock, leadership } = execution;
-  const [query, setQuery] = useState('');
+  const [query, setQuery] = useKeptState(`log filter ${name} ${events.length}`, '');
   const search = useRef<HTMLInputElement>(null);
   const found = useMemo(() => matching(execution, query), [execution, query]);
   const toFound = (direction: 1 | -1): void => {

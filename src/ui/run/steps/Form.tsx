@@ -24,7 +24,7 @@ interface Props {
   /** The name of the field that gets the focus. Without one, the form itself gets it. */
   readonly autoFocus: string | null;
   readonly submit: (valueOf: (name: string) => string) => FieldError | null;
-  readonly fields: (inputProps: (name: FieldError['field']) => ComponentProps<'input'>) => ReactNode;
+  readonly fields: (inputProps: (name: FieldError['field'], initial: string) => ComponentProps<'input'>) => ReactNode;
   readonly otherButtons?: ReactNode;
 }
 
@@ -60,8 +60,10 @@ export function Form({ editor, label, submitLabel, autoFocus, submit, fields, ot
       onChange={() => setError(null)}
       onKeyDown={closeOnEscape}
     >
-      {fields((name) => ({
+      {fields((name, initial) => ({
         name,
+        value: editor.typed[name] ?? initial,
+        onChange: ({ target }) => editor.type({ [name]: target.value }),
         className: controls.field,
         autoComplete: 'off',
         autoCapitalize: 'off',

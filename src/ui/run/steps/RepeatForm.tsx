@@ -1,5 +1,4 @@
 /** The form that repeats a stretch of steps. */
-import { useState } from 'react';
 import { repeatSteps, type FieldError } from '#app/play/steps/edit.ts';
 import type { Row } from '#app/play/steps/rows.ts';
 import { stepStrings } from '#app/play/steps/strings/en.ts';
@@ -17,17 +16,16 @@ interface Props {
   readonly editor: Editor;
   readonly rows: readonly Row[];
   readonly first: number;
+  readonly last: number;
 }
 
-/** It suggests this step and the next, such as a cut and its repair, with an equally long pause after them. */
-export function RepeatForm({ editor, rows, first }: Props) {
+/** It suggests a pause after the steps that is as long as they are. */
+export function RepeatForm({ editor, rows, first, last }: Props) {
   const { form: strings, list } = useStrings(stepStrings);
-  const [last, setLast] = useState(Math.min(first + 1, rows.length - 1));
-  const [typedInterval, setTypedInterval] = useState<string | null>(null);
   const steps = rows.map(({ step }) => step);
-  const interval = typedInterval ?? `${2 * (steps[last]!.at - steps[first]!.at) || DEFAULT_INTERVAL_MS} ms`;
+  const interval = `${2 * (steps[last]!.at - steps[first]!.at) || DEFAULT_INTERVAL_MS} ms`;
   const submit = (valueOf: (name: string) => string): FieldError | null => {
-    const result = repeatSteps(steps, first, last, { count: valueOf('count'), interval });
+    const result = repeatSteps(steps, first, last, { count: valueOf('count'), interval: valueOf('interval') });
     if ('field' in result) return result;
     editor.apply(result.steps, result.step);
     return null;
@@ -52,22 +50,18 @@ export function RepeatForm({ editor, rows, first }: Props) {
               name="last"
               className={controls.field}
               value={last}
-              onChange={({ target }) => setLast(Number(target.value))}
+              onChange={({ target }) => editor.type({ last: Number(target.value) })}
             >
               {options}
             </select>
           </label>
           <label>
             {strings.count}
-            <input {...inputProps('count')} inputMode="numeric" defaultValue={DEFAULT_COUNT} />
+            <input {...inputProps('count', String(DEFAULT_COUNT))} inputMode="numeric" />
           </label>
           <label>
             {strings.interval}
-            <input
-              {...inputProps('interval')}
-              value={interval}
-              onChange={({ target }) => setTypedInterval(target.value)}
-            />
+            <input {...inputProps('interval', interval)} />
           </label>
         </div>
       )}

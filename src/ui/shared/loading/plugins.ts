@@ -59,10 +59,10 @@ export function usePlugins(only?: string): KnownPlugins {
   return { known, retry: load };
 }
 
-/** All plugins, preceded by the user's own protocol while it is on screen. */
-export function usePluginsWithOwn(): KnownPlugins {
+/** All plugins, preceded by the user's own protocol while it is on screen, or by `own`. */
+export function usePluginsWithOwn(own?: ProtocolPlugin): KnownPlugins {
   const { known, retry } = usePlugins();
-  const plugin = useLabState((state) => state.plugin);
+  const plugin = useLabState((state) => own ?? state.plugin);
   const { name } = plugin.protocol;
   return { known: isOwnName(name) ? [{ name, plugin, failed: false }, ...known] : known, retry };
 }

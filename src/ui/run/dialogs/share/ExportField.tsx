@@ -11,6 +11,7 @@ import { useLab, useStrings } from '#ui/shared/use-lab.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { Select } from '#ui/shared/theme/Select.tsx';
 import { Field } from '#ui/shared/dialog/DialogFrame.tsx';
+import { useDraftField } from '#ui/shared/dialog/drafts.ts';
 import styles from '#ui/shared/dialog/dialogs.module.css';
 import { dialogStrings } from '#ui/run/dialogs/strings/en.ts';
 import { useCopy } from '#ui/shared/copy/use-copy.tsx';
@@ -22,7 +23,7 @@ export function ExportField() {
   const lab = useLab();
   const strings = useStrings(dialogStrings).share.exports;
   const comparison = useComparison();
-  const [side, setSide] = useState<Side>(0);
+  const [side, setSide] = useDraftField<Side>('side', 0);
   if (comparison === null) return <Formats lab={lab} prefix="" />;
   return (
     <>
@@ -45,7 +46,7 @@ export function ExportField() {
 function Formats({ lab, prefix }: { readonly lab: Lab; readonly prefix: string }) {
   const strings = useStrings(dialogStrings).share.exports;
   const [names, setNames] = useState<readonly string[]>([]);
-  const [chosen, setFormat] = useState('ndjson');
+  const [chosen, setFormat] = useDraftField('format', 'ndjson');
   const format = names.includes(chosen) ? chosen : 'ndjson'; // The other run's protocol may not support the format.
   const [failed, setFailed] = useState(false);
   const [expression, setExpression] = useState('');
