@@ -90,8 +90,8 @@ test('a search of the user’s own protocol survives a reload', async ({ lab, pa
   await expect(lab.root).toHaveAttribute('data-protocol', /^own-/);
   await page.evaluate(() => window.lab.openDialog({ type: 'search' }));
   await expect(page).toHaveURL(/\?own$/);
-  await page.getByLabel('Servers').fill('2');
+  await page.getByRole('spinbutton', { name: 'Servers' }).fill('2');
   await page.reload();
   await expect(page.getByRole('combobox', { name: 'Protocol' })).toHaveValue(/^own/);
-  await expect(page.getByLabel('Servers')).toHaveValue('2');
+  await expect(page.getByRole('spinbutton', { name: 'Servers' })).toHaveValue('2');
 });
