@@ -14,6 +14,7 @@ import { concerns } from './monitor.ts';
 import { checkMoment, initialCheckState, PROMISES, type CheckState, type Verdict } from './properties.ts';
 import { propertyResults, type HistoryResult, type PropertyResult } from './property-states.ts';
 import { checkSilence } from './silence.ts';
+import type { IsolationVerdict } from './transactions/run.ts';
 
 /** What a run is a run of. */
 export interface Subject {
@@ -33,12 +34,7 @@ export interface HistoryVerdicts {
   readonly linearizable: HistoryResult;
   /** Called only if the run guarantees sequential consistency, and is not known to be linearizable. */
   readonly sequential?: () => HistoryResult;
-  /** `unknown` is the reason why the transactions could not be checked. */
-  readonly isolation?: {
-    readonly property: string;
-    readonly violated: Verdict | null;
-    readonly unknown: string | null;
-  } | null;
+  readonly isolation?: IsolationVerdict | null;
 }
 
 export function initialChecks(

@@ -3,9 +3,9 @@ import { valueText } from '#app/site/exports/events.ts';
 import { idleLine } from '#kernel/idle-lines.ts';
 import { runToEnd } from '#base/run-to-end.ts';
 import { items } from '#base/sequence.ts';
-import { Clients } from '#checks/fuzz/clients.ts';
+import { checkHistory } from '#checks/consistency.ts';
 import type { Operation as Recorded } from '#checks/history.ts';
-import { hasEnded, type Verdict } from '#checks/properties.ts';
+import { hasEnded, type HistoryPromise, type Verdict } from '#checks/properties.ts';
 import type { PropertyResult } from '#checks/property-states.ts';
 import {
   checkEvent,
@@ -21,6 +21,7 @@ import { checkingIsolation } from '#checks/transactions/run.ts';
 import type { LoadClaims } from '#model/load/load.ts';
 import { pluginFor, type Measurements, type ProtocolPlugin } from '#model/plugin.ts';
 import type { Millis, NodeId, OpId, Plain } from '#model/protocol.ts';
+import { isStartKnown } from '#model/spec.ts';
 import { printPlan } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';
 import { explainRefusal } from '#model/strings/strings.ts';
@@ -50,7 +51,6 @@ export class RunRecord {
   private readonly decided = new Map<number, Plain>();
   private readonly times: Millis[] = [];
   private last: Moment | null = null;
-  private readonly clients: Clients | null;
   private readonly timeoutLog: TimeoutLog;
   /** The verdicts on the moments so far, once they have been asked for. */
   private known: Verdicts | null = null;
@@ -68,12 +68,10 @@ export class RunRecord {
     this.scenario = scenario;
     this.until = until;
     this.checks = initialChecks({ plugin, scenario });
-    this.clients = Clients.of(plugin, scenario);
     this.timeoutLog = new TimeoutLog(plugin.protocol, scenario);
   }
 
   add(moment: Moment): void {
-    this.clients?.see(moment);
     this.timeoutLog.add(moment);
     if (this.last !== null) {
       this.checks = checkEvent(this, this.checks, moment, this.last.world);
@@ -154,9 +152,8 @@ export class RunRecord {
   }
 
   private findVerdicts(): Verdicts {
-    const { plugin, checks, clients, world } = this;
-    const verdictOn = (promise: keyof typeof CONFIGURATIONS) =>
-      clients === null ? 'unknown' : clients.verdict(promise, CONFIGURATIONS[promise]);
+    const { plugin, checks, world } = this;
+    const verdictOn = (promise: HistoryPromise) => checkHistory(this, checks.history, promise, CONFIGURATIONS[promise]);
     const linearizable = verdictOn('linearizable');
     const isolation = runToEnd(checkingIsolation(plugin, checks.history, LANGUAGE));
     const verdicts = { linearizable, sequential: () => verdictOn('sequential'), isolation };
@@ -172,8 +169,9 @@ export class RunRecord {
   }
 
   private whyUndecided(): RunResult['undecided'] {
-    if (this.clients !== null) return 'limit';
-    return this.plugin.spec === null ? 'no-specification' : 'starting-disks';
+    const { spec } = this.plugin;
+    if (spec === null) return 'no-specification';
+    return isStartKnown(spec, this.scenario.disks) ? 'limit' : 'starting-disks';
   }
 
   measurements(): Measurements | undefined {

@@ -3,6 +3,8 @@
  * the end. No moments are stored, so a run of any length needs only the memory of one world.
  */
 import { AUDIT } from '#checks/audit-requests.ts';
+import { checkHistory } from '#checks/consistency.ts';
+import { NO_HISTORY, recordMoment, type History } from '#checks/history.ts';
 import {
   assumptionBehind,
   brokenAssumption,
@@ -11,6 +13,7 @@ import {
   PROMISES,
   initialCheckState,
   type CheckState,
+  type HistoryPromise,
   type Verdict,
 } from '#checks/properties.ts';
 import { initialWorld } from '#kernel/initial-world.ts';
@@ -25,7 +28,6 @@ import { LIMITS, type Moment, type World } from '#model/world.ts';
 import type { Unguaranteed } from '#checks/search-states.ts';
 import { checkSilence } from '#checks/silence.ts';
 import { Auditor } from './auditor.ts';
-import { Clients } from './clients.ts';
 import { NO_PAST, recordPast, type Past } from './past.ts';
 
 export interface Outcome {
@@ -55,6 +57,9 @@ export interface RunOptions {
 
 const MAX_INSTANT_TIMERS = 10_000;
 
+/** The number of configurations to try before a history is left undecided. This takes a few tens of milliseconds. */
+const CONFIGURATIONS = { linearizable: 20_000, sequential: 2_000 };
+
 export class Run {
   /** The clients' requests so far. */
   readonly requests = { sent: 0, ended: 0, succeeded: 0 };
@@ -67,13 +72,16 @@ export class Run {
   private readonly scheduler: Scheduler;
   private readonly properties: ReadonlySet<string> | null;
   private readonly most: number;
-  private readonly clients: Clients | null;
+  /** The clients' guarantee, or null if it is not to be checked. */
+  private readonly promise: HistoryPromise | null;
   private readonly fired: Set<string>;
   private readonly observer: RunOptions['observer'];
   private audit: Audit | undefined;
   private auditor: Auditor | null = null;
   private beforeAudit: Outcome | null = null;
   private past: Past = NO_PAST;
+  private history: History = NO_HISTORY;
+  private isHistoryDecided = false;
   private verdicts: CheckState;
   private world: World;
   private outcome: Outcome | null = null;
@@ -102,10 +110,8 @@ export class Run {
     this.observer = observer;
     this.audit = audit;
     this.auditObstacle = audit === undefined ? 'no-audit' : 'violation';
-    this.clients =
-      properties === undefined || Object.values(PROMISES).some((promise) => properties.includes(promise))
-        ? Clients.of(plugin, scenario)
-        : null;
+    const promise = plugin.guarantee(scenario);
+    this.promise = promise !== null && promise !== 'convergent' && this.counts(PROMISES[promise]) ? promise : null;
     this.fired = fired;
     const asked =
       properties === undefined ? plugin.properties : plugin.properties.filter(({ name }) => properties.includes(name));
@@ -124,7 +130,7 @@ export class Run {
 
   /** Whether the clients received results, and the check of their guarantee reached a verdict. */
   get hasCheckedReplies(): boolean {
-    return this.requests.succeeded > 0 && this.clients?.isDecided === true;
+    return this.requests.succeeded > 0 && this.isHistoryDecided;
   }
 
   /** The choices that the audit has made. They continue the script of the run. */
@@ -134,8 +140,7 @@ export class Run {
 
   /** Returns an independent run that continues from here. The audit must not have begun. */
   copy(): Run {
-    const own = { requests: { ...this.requests }, clients: this.clients?.copy() ?? null };
-    return Object.assign(Object.create(Run.prototype) as Run, this, own);
+    return Object.assign(Object.create(Run.prototype) as Run, this, { requests: { ...this.requests } });
   }
 
   get isOver(): boolean {
@@ -163,7 +168,7 @@ export class Run {
     const next = world.seq < this.most ? this.scheduler(world) : null;
     const until = this.requests.ended < this.requests.sent ? this.waitsUntil : this.until;
     if (next === null || Math.max(next[0], world.now) > until)
-      return this.beginAudit(this.ended(this.missedDeadline(until) ?? this.clients?.wrong() ?? null));
+      return this.beginAudit(this.ended(this.missedDeadline(until) ?? this.wrongResult()));
     return this.play(next);
   }
 
@@ -200,7 +205,7 @@ export class Run {
     this.note(moment);
     if (this.auditor !== null) this.auditor.see(moment);
     else {
-      this.clients?.see(moment);
+      if (this.promise !== null) this.history = recordMoment(this.history, moment);
       this.observer?.see(moment, world);
       if (this.audit !== undefined) this.past = recordPast(this.past, moment);
     }
@@ -230,6 +235,15 @@ export class Run {
   private missedDeadline(until: Millis): Verdict | null {
     this.verdicts = checkSilence(this.plugin, this.scenario, this.verdicts, this.world, until);
     return this.verdicts.violated.find(({ expiredAt }) => expiredAt !== undefined) ?? null;
+  }
+
+  /** The first result that violates the clients' guarantee, or null if none was found within the budget. */
+  private wrongResult(): Verdict | null {
+    const { plugin, scenario, history, promise } = this;
+    const verdict =
+      promise === null ? 'unknown' : checkHistory({ plugin, scenario }, history, promise, CONFIGURATIONS[promise]);
+    this.isHistoryDecided = verdict !== 'unknown';
+    return verdict === 'unknown' ? null : verdict;
   }
 
   private counts(property: string): boolean {

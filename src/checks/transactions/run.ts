@@ -1,11 +1,9 @@
 /** Checks the transactions of a lab run against a property that names a consistency model (`Property.isolation`). */
-import { items } from '#base/sequence.ts';
-import type { HistoryEvent } from '#checks/histories/event.ts';
+import { clientEvents } from '#checks/client-events.ts';
 import type { History } from '#checks/history.ts';
 import type { Verdict } from '#checks/properties.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Language } from '#model/language.ts';
-import type { NodeId, OpId } from '#model/protocol.ts';
 import { errorSentence, sentenceIn, TextError } from '#model/sentence.ts';
 import { checkingTransactions, type TransactionCheckResult } from './check.ts';
 import { isRuledOut, type ConsistencyModel } from './consistency-models.ts';
@@ -19,11 +17,6 @@ export interface IsolationVerdict {
   readonly unknown: string | null;
 }
 
-/** A history event with its operation and its position in the run. */
-type RunEvent = HistoryEvent & { readonly op: OpId; readonly seq: number };
-
-const TYPES = { ok: 'ok', fail: 'fail', unknown: 'info' } as const;
-
 /** Yields periodically. Returns null if the plugin has no such property. */
 export function* checkingIsolation(
   plugin: ProtocolPlugin,
@@ -33,7 +26,7 @@ export function* checkingIsolation(
   const { name: property = '', isolation } = plugin.properties.find((one) => one.isolation !== undefined) ?? {};
   if (isolation === undefined) return null;
   const model = isolation.model as ConsistencyModel;
-  const events = eventsOf(plugin, history);
+  const events = clientEvents(history, plugin.exported!);
   const checkInSteps = (length: number) => checkingTransactions(events.slice(0, length), isolation.workload, model);
   let checkResult: TransactionCheckResult;
   try {
@@ -66,22 +59,4 @@ export function* checkingIsolation(
     ...Object.fromEntries(named.map((one) => [one.name, one.op])),
   };
   return { property, violated: { property, seq: events[wrong - 1]!.seq, params }, unknown: null };
-}
-
-/** After a pending operation or an unknown outcome, a client continues as a new process. */
-function eventsOf({ exported }: ProtocolPlugin, { operations }: History): readonly RunEvent[] {
-  const events: Omit<RunEvent, 'index'>[] = [];
-  const last = new Map<NodeId, { readonly process: OpId; readonly ended: number }>();
-  for (const { op, client, command, invoked, returned } of items(operations)) {
-    const asked = exported!(command, null, null);
-    if (asked === null) continue;
-    const before = last.get(client);
-    const process = before !== undefined && before.ended < invoked.seq ? before.process : op;
-    last.set(client, { process, ended: returned === null || returned.outcome === 'unknown' ? Infinity : returned.seq });
-    events.push({ ...asked, process, type: 'invoke', op, seq: invoked.seq });
-    if (returned === null) continue;
-    const { outcome, result, seq } = returned;
-    events.push({ ...exported!(command, outcome, result)!, process, type: TYPES[outcome], op, seq });
-  }
-  return events.sort((a, b) => a.seq - b.seq).map((event, index) => ({ ...event, index }));
 }

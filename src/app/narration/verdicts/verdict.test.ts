@@ -12,7 +12,9 @@ import { replayInSlices } from '#app/run/replay-in-slices.ts';
 import { firstViolation, violatedAt, type Branch } from '#app/run/branch.ts';
 import { keyEvents } from '#app/run/key-events.ts';
 import { Lab } from '#app/lab.ts';
-import { sequentialAt } from '#app/run/checkers/sequential.ts';
+import { sequentialAt } from '#app/run/checkers/guarantee.ts';
+import { NO_HISTORY, recordMoment } from '#checks/history.ts';
+import { checkHistory } from '#checks/consistency.ts';
 import { convergenceAt, eventsInside, involvedIn, orderAt, verdictAt } from './verdict.ts';
 
 test('without duplicate detection, the read that sees a repeated command is the first wrong operation', () => {
@@ -47,25 +49,21 @@ test('a stale read from a deposed leader spans four events', () => {
   expect(inside.map((seq) => branch.moments[seq]!.node)).toEqual(['c1', 'n1', 'c1']);
 });
 
-test('under a weaker guarantee a stale read is not a violation, and that guarantee is checked', () => {
+test('under a weaker guarantee a stale read is not a violation, and that guarantee is checked', async () => {
   const branch = scenarioBranch(zab, 'stale-read', 110);
   const verdict = verdictAt(branch, 110);
   expect(verdict).toMatchObject({ state: 'wrong', promise: 'sequential', violated: null });
   expect(violatedAt(branch, 110)).toBe(false);
-  expect(sequentialAt(branch, 110)).toBe(true);
+  expect(await sequentialAt(branch, 110)).toBe(true);
 });
 
 test('a client that reads a value it has already overwritten violates sequential consistency', () => {
   const branch = scenarioBranch(zab, 'stale-read', 110);
   // The same run with c2's read attributed to c1, so that c1 reads a value that it has overwritten.
-  const twisted = branch.moments.map((moment) => ({
-    ...moment,
-    node: moment.node === 'c2' ? 'c1' : moment.node,
-    effects: moment.effects.map((effect) =>
-      'op' in effect ? { ...effect, op: effect.op.replace('c2.1', 'c1.9') } : effect,
-    ),
-  }));
-  expect(sequentialAt({ ...branch, moments: twisted }, 110)).toBe(false);
+  const history = branch.moments
+    .map((moment) => ({ ...moment, node: moment.node === 'c2' ? 'c1' : moment.node }))
+    .reduce(recordMoment, NO_HISTORY);
+  expect(checkHistory(branch, history, 'sequential', 20_000)).toMatchObject({ property: 'sequential-consistency' });
 });
 
 test('runs with initial disks are checked only if the disks determine the initial state', () => {
@@ -112,11 +110,11 @@ test('playback also stops when a guarantee weaker than linearizability is violat
   const shared = { trace: { version: 1 as const, scenario, script: [], length: 300 }, position: 0, checksum: null };
   const { branch } = await replayInSlices(zab, shared, () => {});
   const violated = firstOf(branch.promises);
-  expect([sequentialAt(branch, violated - 1), sequentialAt(branch, violated), violatedAt(branch, violated)]).toEqual([
-    true,
-    false,
-    true,
-  ]);
+  expect([
+    await sequentialAt(branch, violated - 1),
+    await sequentialAt(branch, violated),
+    violatedAt(branch, violated),
+  ]).toEqual([true, false, true]);
   expect([
     firstViolation(branch, violated - 1, 300),
     firstViolation(branch, violated, 300),

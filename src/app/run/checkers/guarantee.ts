@@ -29,11 +29,21 @@ export function needsCheck(branch: Branch): boolean {
   );
 }
 
+/** Whether the history up to event `seq` is sequentially consistent (Lamport 1979). */
+export async function sequentialAt(
+  branch: Branch,
+  seq: number,
+  configurations = CONFIGURATIONS,
+): Promise<boolean | 'unknown'> {
+  const { checkHistory } = await import('#checks/consistency.ts');
+  const result = checkHistory(branch, branch.histories[seq]!, 'sequential', configurations);
+  return result === 'unknown' ? result : result === null;
+}
+
 /** Checks the latest moment and records the result. Returns true if it violates the guarantee. */
 export async function checkGuarantee(branch: Branch): Promise<boolean> {
-  const { sequentialAt } = await import('./sequential.ts');
   const last = branch.moments.length - 1;
-  const verdict = sequentialAt(branch, last, CONFIGURATIONS);
+  const verdict = await sequentialAt(branch, last);
   const notSequential = verdict === 'unknown' ? verdict : verdict ? null : last;
   branch.monitors[last] = { ...branch.monitors[last]!, notSequential };
   if (verdict !== false || brokenAssumption(branch.checkStates[last]!, PROMISES.sequential, last) !== null)

@@ -4,13 +4,8 @@
  */
 import type { Monitored } from '#checks/monitor.ts';
 import { isViolation } from '#checks/checked-run.ts';
-import {
-  clientHistory,
-  checkRunInSlices,
-  wrongOperationIn,
-  type ClientHistory,
-  type RunCheckResult,
-} from '#checks/whole-run.ts';
+import { specEvents } from '#checks/client-events.ts';
+import { checkRunInSlices, type RunCheckResult } from '#checks/whole-run.ts';
 import { checkInWorker } from '#hosts/run-checker/run-checker.ts';
 import type { Branch } from '#app/run/branch.ts';
 
@@ -52,15 +47,14 @@ export class WholeRunChecker {
     const { scenario, plugin, moments } = branch;
     const spec = plugin.spec!;
     const began = performance.now();
-    const history = clientHistory(spec, moments);
+    const events = specEvents(spec, branch.histories.at(-1)!);
     const length = moments.length;
-    const { events } = history;
     const { protocol, disks } = scenario;
     const question = { protocol, disks, events, configurations: CONFIGURATIONS };
     const here = () => checkRunInSlices(spec, disks, events, CONFIGURATIONS);
     const checkResult = await this.checker(question, here, signal);
     if (checkResult === null || signal.aborted) return;
-    writeDown(branch, length, history, checkResult);
+    writeDown(branch, length, checkResult);
     this.changed();
     // Before checking a growing run again, wait for as long as the last check took.
     this.pause = setTimeout(() => {
@@ -71,11 +65,11 @@ export class WholeRunChecker {
 }
 
 /** `length` is the number of moments that were checked. */
-function writeDown(branch: Branch, length: number, history: ClientHistory, checkResult: RunCheckResult): void {
+function writeDown(branch: Branch, length: number, checkResult: RunCheckResult): void {
   const { monitors, promises, moments } = branch;
   const lost = monitors[length - 1]!.lost!;
   if (checkResult.verdict === false) {
-    const wrong = wrongOperationIn(history, checkResult);
+    const { wrong } = checkResult;
     const from = Math.max(wrong.seq, lost);
     const isGuaranteed = isViolation(branch, branch.checkStates[wrong.seq]!, wrong);
     for (let at = from; at < moments.length; at++) {
@@ -84,7 +78,7 @@ function writeDown(branch: Branch, length: number, history: ClientHistory, check
     }
     return;
   }
-  const whole = checkResult.verdict === true ? orderOf(checkResult.order, history) : 'unknown';
+  const whole = checkResult.verdict === true ? checkResult.order : 'unknown';
   let known: Monitored = monitors[lost]!;
   // Moments added since then stay unchecked from the next response onwards.
   for (let at = lost; at < moments.length; at++) {
@@ -93,12 +87,4 @@ function writeDown(branch: Branch, length: number, history: ClientHistory, check
     if (at === lost || answered) known = { ...monitors[at]!, whole };
     monitors[at] = known;
   }
-}
-
-function orderOf(
-  order: readonly string[],
-  { events, seqs }: ClientHistory,
-): Exclude<Monitored['whole'], 'unknown' | null> {
-  const called = new Map(events.flatMap(({ process, type }, at) => (type === 'invoke' ? [[process, seqs[at]!]] : [])));
-  return order.map((op) => [op, called.get(op)!]);
 }

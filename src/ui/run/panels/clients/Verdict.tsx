@@ -2,6 +2,7 @@
 import { CircleHelp, CircleX, Route, ShieldCheck, TriangleAlert } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import type { Branch } from '#app/run/branch.ts';
+import { sequentialAt } from '#app/run/checkers/guarantee.ts';
 import { convergenceAt, lostAt, MOST_WAYS, verdictAt, type Verdict as Known } from '#app/narration/verdicts/verdict.ts';
 import { outcomeStrings } from '#app/narration/verdicts/strings/en.ts';
 import { useOutcome } from '#ui/run/panels/properties/property-status.ts';
@@ -182,6 +183,9 @@ function Converges({ branch, cursor }: { readonly branch: Branch; readonly curso
   );
 }
 
+/** The search budget. Using all of it takes a few tens of milliseconds. */
+const CONFIGURATIONS = 20_000;
+
 /** Checks sequential consistency once the run rests on an event. The checker is loaded on first use. */
 function Sequential({ branch, cursor }: { readonly branch: Branch; readonly cursor: number }) {
   const {
@@ -192,8 +196,8 @@ function Sequential({ branch, cursor }: { readonly branch: Branch; readonly curs
     let over = false;
     const timer = setTimeout(
       () =>
-        void import('#app/run/checkers/sequential.ts').then(({ sequentialAt }) => {
-          if (!over) setKnown(sequentialAt(branch, cursor));
+        void sequentialAt(branch, cursor, CONFIGURATIONS).then((verdict) => {
+          if (!over) setKnown(verdict);
         }),
       250,
     );
