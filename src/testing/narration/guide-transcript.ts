@@ -1,7 +1,8 @@
 /** Plays a guide with its solutions and records the caption at each event, for golden files and checks. */
 import type { Forecast } from '#app/learn/guide/look-ahead.ts';
 import { withNames } from '#app/learn/guide/names.ts';
-import { stopsAhead, advance, namedStops, STOP_TIMEOUT_MS, solveTask, withoutPlan } from '#app/learn/guide/solved.ts';
+import { stopsAhead, advance, STOP_TIMEOUT_MS } from '#app/learn/guide/stops-ahead.ts';
+import { namedStops, solveTask, withoutPlan } from './solved-guide.ts';
 import { cutAfter, firstBranch, type Branch } from '#app/run/branch.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { ScenarioPreset } from '#model/scenario-preset.ts';

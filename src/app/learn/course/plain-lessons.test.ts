@@ -5,7 +5,7 @@
  */
 import { expect, test } from 'vitest';
 import { playGuidedRun } from '#app/learn/guide/plain-run.ts';
-import { solvedRun } from '#app/learn/guide/solved.ts';
+import { solvedRun } from '#testing/narration/solved-guide.ts';
 import type { Lab } from '#app/lab.ts';
 import { beginScenario } from '#app/play/scenarios/open-scenario.ts';
 import { runToEnd } from '#base/run-to-end.ts';

@@ -6,7 +6,7 @@ import { expect, test } from 'vitest';
 import { lessonNamed } from '#app/learn/course/course.ts';
 import { answerKey, prepareLesson } from '#app/learn/course/prepare.ts';
 import { branchIn, challengeNamed, encodeExercise } from '#app/learn/exercises/link.ts';
-import { stopsAhead } from '#app/learn/guide/solved.ts';
+import { stopsAhead } from '#app/learn/guide/stops-ahead.ts';
 import { replayToBranch } from '#app/narration/rounds/tell-run.ts';
 import { firstBranch, type Branch } from '#app/run/branch.ts';
 import { ask } from '#library/index.ts';

@@ -1,20 +1,16 @@
 /** Plays a whole guide without a screen, solving each task with its own solution. */
-import { playAction, playEvent, playOn } from '#app/run/simulate.ts';
-import { runToEnd } from '#base/run-to-end.ts';
-import { clockScheduler } from '#kernel/schedule.ts';
+import { playAction, playOn } from '#app/run/simulate.ts';
 import { nodesOf } from '#model/choice-nodes.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { ScenarioPreset } from '#model/scenario-preset.ts';
-import type { Guide, Question, Stop, Task } from '#model/story/guide.ts';
+import type { Guide, Stop, Task } from '#model/story/guide.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
 import { parse } from '#model/text.ts';
 import type { Trace } from '#model/trace.ts';
 import { cutAfter, firstBranch, type Branch } from '#app/run/branch.ts';
-import { lookAhead, type Forecast } from './look-ahead.ts';
-import { isVariation, varied } from './variation.ts';
+import { advance, STOP_TIMEOUT_MS, stopsAhead } from '#app/learn/guide/stops-ahead.ts';
+import { isVariation, varied } from '#app/learn/guide/variation.ts';
 
-/** How long to wait for a task's stops, in virtual ms. */
-export const STOP_TIMEOUT_MS = 6_000;
 /** The simulated delay between a caption and the user's action, in virtual ms. */
 const REACTION_MS = 20;
 
@@ -37,21 +33,6 @@ function livedTo(branch: Branch, stops: readonly Stop[], until: Millis): Branch 
   const run = cutAfter(branch, branch.moments.length - 1);
   while (run.moments.length <= last) advance(run);
   return run;
-}
-
-/** Returns the stops that occur from the run's latest moment onwards. */
-export function stopsAhead(
-  branch: Branch,
-  stops: readonly Stop[],
-  until: Millis,
-  question: Question | null = null,
-): Forecast {
-  return runToEnd(lookAhead(branch, branch.moments.length - 1, { stops, next: 0, question }, until));
-}
-
-/** Advances by one event, as chosen by the scheduler. */
-export function advance(branch: Branch): void {
-  playEvent(branch, clockScheduler(branch.scenario)(branch.moments.at(-1)!.world)!);
 }
 
 export function withoutPlan(branch: Branch): Branch {
