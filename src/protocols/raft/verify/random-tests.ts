@@ -107,9 +107,6 @@ function slowed({ scenario, until, ...randomTest }: RandomTest, times: number): 
   return { ...randomTest, scenario: { ...scenario, config, plan }, until: until * times };
 }
 
-/** No seed up to this one violates a lease, so these runs may fire timers early. */
-const LAST_SAFE_SEED = 100;
-
 /**
  * Generates a cluster and its faults from the seed. `keeping` turns on pre-vote and check-quorum, which the liveness
  * properties require.
@@ -146,7 +143,7 @@ export function randomRaft(seed: number, off: readonly RuleId[] = [], keeping = 
   const until = 6_000;
   const faulty = withFaults(scenario, seed, { faults: FAULT_NAMES, every, until, commands });
   // No lease is safe if a voter's election timer fires early.
-  const early = off.length > 0 || reads !== 'lease' || seed <= LAST_SAFE_SEED;
+  const early = off.length > 0 || reads !== 'lease';
   const allowed = early ? faulty.plan : faulty.plan.filter(([, { type }]) => type !== 'fire');
   return { scenario: { ...faulty, plan: allowed }, until, tears: seed % 3 === 0 ? 100 : 0 };
 }
