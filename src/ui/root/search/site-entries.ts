@@ -161,11 +161,9 @@ export function manualEntries(
 ): readonly Entry[] {
   return [...pages].flatMap(([name, sections]) => {
     if (name === '') return [];
-    const group = contents.find((candidate) => candidate.pages.some((page) => page.name === name));
-    const listed = group?.pages.find((page) => page.name === name);
-    // The last group is for contributors. Its pages mention every topic, but rarely answer a user's question.
-    // The bibliography's titles do the same.
-    const pageWeight = group === contents.at(-1) || name === 'reference/references' ? 0.6 : 1;
+    const listed = contents.flatMap((group) => group.pages).find((page) => page.name === name);
+    // The bibliography's titles mention every topic, but rarely answer a user's question.
+    const pageWeight = name === 'reference/references' ? 0.6 : 1;
     return sections.map(({ anchor, title, summary, text }) =>
       createEntry(language, 'docs', anchor === '' ? name : `${name}#${anchor}`, {
         title,
