@@ -1,11 +1,37 @@
 /** Lets a program stop work whose memory grows with its input before the heap is full. The page sets no guard. */
-let guard = (): void => {};
+let guard = (_bytes: number): void => {};
 
-/** `check` throws if memory is short. */
-export function setMemoryGuard(check: () => void): void {
+/** `check` throws if the heap has no room for so many more bytes. */
+export function setMemoryGuard(check: (bytes: number) => void): void {
   guard = check;
 }
 
+/** A loop calls this at each step. */
 export function guardMemory(): void {
-  guard();
+  guard(0);
+}
+
+const NEGLIGIBLE_BYTES = 1_000_000;
+
+/** Work that cannot be interrupted calls this first, with an estimate of what it will need. */
+export function guardBytes(bytes: number): void {
+  if (bytes > NEGLIGIBLE_BYTES) guard(bytes);
+}
+
+/** Guards work that needs memory for each piece of a text. Each character of `separators` begins a piece. */
+export function guardPieces(text: string, separators: string, bytesPerPiece: number): void {
+  let pieces = 1;
+  for (const separator of separators)
+    for (let at = text.indexOf(separator); at >= 0; at = text.indexOf(separator, at + 1)) pieces += 1;
+  guardBytes(text.length + pieces * bytesPerPiece);
+}
+
+/** Enough for splitting a text into lines, and for a few lists of them. */
+export function guardLines(text: string): void {
+  guardPieces(text, text.includes('\n') ? '\n' : '\r', 48);
+}
+
+/** `JSON.parse` can need twenty times as much memory as its text. */
+export function guardJson(text: string): void {
+  guardPieces(text, ',[{', 64);
 }

@@ -1,4 +1,5 @@
 /** Reads a file that is given as an argument. */
+import { guardLines } from '#base/memory-guard.ts';
 import { BadInput } from '#library/bad-input.ts';
 import { TextError } from '#model/sentence.ts';
 import { cli, LANGUAGE } from './strings/strings.ts';
@@ -20,7 +21,9 @@ export function textOf(
   admit?: (bytes: number) => void,
 ): string {
   try {
-    return context.read(path, decode, admit);
+    const text = context.read(path, decode, admit);
+    guardLines(text);
+    return text;
   } catch (error) {
     throw Object.assign(new BadInput(`${path}: ${fileProblem(error, cli.wrong.noFile)}`), { cause: error });
   }

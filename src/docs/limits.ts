@@ -163,16 +163,19 @@ const SEARCH_GROWTH = [
   'Checking a history takes about ten times as long for ten times as many operations, with these exceptions:',
   '',
   '- Checking linearizability is NP-complete. The search grows exponentially with the number of operations that overlap, and an operation of unknown outcome overlaps all later ones. Writes of unknown outcome to a register or a key do not count if nothing reads their value.',
-  '- The searches for sequential, causal and PRAM consistency cannot use real time or treat keys separately, so they suit only short histories.',
+  '- The searches for sequential, causal and PRAM consistency cannot use real time or treat keys separately, so they suit only short histories. A long history that is linearizable does not need them.',
 ].join('\n');
 
 const MEMORY = [
-  'The commands and the library stop before Node runs out of memory, once live data fills three quarters of its heap. To allow more, set `NODE_OPTIONS=--max-old-space-size=8000`.',
+  'The commands and the library stop before Node runs out of memory, once their data would fill three quarters of the heap. A library function counts only the room that its caller has left. To allow more, set `NODE_OPTIONS=--max-old-space-size=8000`.',
   '',
   table(
     ['work', 'when the heap is nearly full'],
     [
-      ['reading a history', 'refused'],
+      ['reading a file, or a history for `judge`', 'refused'],
+      ['a plan, which needs about 1 KB per line and 32 bytes per character', 'refused before it runs'],
+      ['placing keys, at about 250 bytes per key and 100 per replica', 'refused'],
+      ['playing a new run', 'refused'],
       ['checking a history', 'the verdict is unknown, unless a violation has been found'],
       [
         'keeping every event of a run, as `--rounds`, `--html`, `ask`, `compare`, `trace` and `check` do',

@@ -1,6 +1,7 @@
 /** Assigns keys to nodes. */
 import { chosenSettings } from '#app/share/scenario.ts';
 import type { LoadError } from '#app/share/strings/load-error.ts';
+import { guardBytes } from '#base/memory-guard.ts';
 import { listAssumptions } from '#placement/assumptions.ts';
 import { countLoss, keepsFailed, liveHolderNames, placeCopies } from '#placement/copies.ts';
 import { built, completeSettings } from '#placement/build.ts';
@@ -78,6 +79,11 @@ export function asBadInput<T>(work: () => T, prefix = ''): T {
   }
 }
 
+/** Throws BadInput unless there is room for a result that lists so many keys, and for its text. */
+export function guardKeys(count: number, nodesPerKey: number): void {
+  guardBytes(count * (250 + 100 * nodesPerKey));
+}
+
 export function resultOf(
   placement: Placement,
   keys: readonly string[],
@@ -85,6 +91,7 @@ export function resultOf(
   apart: ReplicaSeparation,
 ): PlaceResult {
   const { members, scheme, settings } = placement;
+  guardKeys(keys.length, Math.min(replicas ?? 0, members.length));
   const copies = placeCopies(placement, keys, replicas ?? 1, apart);
   const { owners } = copies;
   const name = (index: number): string => members[index]!.id;

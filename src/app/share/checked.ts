@@ -1,5 +1,6 @@
 /** Validates external JSON against a schema before it is used. */
 import * as v from 'valibot';
+import { guardJson } from '#base/memory-guard.ts';
 import { isNestedTooDeep, MAX_NESTING } from '#base/nesting.ts';
 import type { Plain } from '#model/protocol.ts';
 import type { Sentence } from '#model/sentence.ts';
@@ -15,6 +16,7 @@ export function parseChecked<T, R>(
   text: string,
   read: (value: T) => R,
 ): R | LoadError {
+  guardJson(text);
   let json: unknown;
   try {
     json = JSON.parse(text);

@@ -2,6 +2,7 @@
  * Reads the lines `600ms remark TEXT`, `start remark TEXT` and `end remark TEXT` of a typed plan. They must not reach the
  * kernel, because every line of a plan is an event, and would change the numbers of the later ones.
  */
+import { guardBytes } from '#base/memory-guard.ts';
 import { parseWhere, plainText, type SavedRemark } from './remark-lines.ts';
 
 export interface PlanWithRemarks {
@@ -17,7 +18,12 @@ export function remarkInLine(line: string): SavedRemark | null {
   return parseWhere(where) === null ? null : { where, text: plainText(text) };
 }
 
+/** What a plan needs until its run has been reported, for each line and for each character. */
+const LINE_BYTES = 1_000;
+const CHARACTER_BYTES = 32;
+
 export function splitRemarks(lines: readonly string[]): PlanWithRemarks {
+  guardBytes(lines.reduce((bytes, line) => bytes + LINE_BYTES + CHARACTER_BYTES * line.length, 0));
   const all = lines.flatMap((text) => text.split('\n'));
   const remarks = all.map(remarkInLine);
   return {

@@ -2,6 +2,7 @@
  * Reads Jepsen's text logs. Events such as `INFO jepsen.util - 0 :invoke :read nil` may be mixed with other output, or
  * stand alone as in `history.txt`. Each has a process, type, f, value and optional error, separated by tabs or spaces.
  */
+import { splitLines } from '#base/lines.ts';
 import { withoutColours } from '#checks/traces/trace-file.ts';
 import type { Plain } from '#model/protocol.ts';
 import { NEMESIS, type EventType, type HistoryEvent } from './event.ts';
@@ -34,7 +35,7 @@ export function* readingLog(
   const events: HistoryEvent[] = [];
   const places: number[] = [];
   const asked = new Map<number | string, Plain>();
-  const lines = withoutColours(text).split(/\r\n?|\n/);
+  const lines = splitLines(withoutColours(text));
   const chatty = lines.some((line) => PREFIX.test(line));
   let read = 0;
   let nextTest: number | undefined;

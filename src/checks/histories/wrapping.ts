@@ -1,4 +1,5 @@
 /** Removes what documents, terminals and chats add around a history: code fences, comments and line numbers. */
+import { guardLines } from '#base/memory-guard.ts';
 
 const FENCE = /^[ \t]*(?:```|~~~).*$/gm;
 const COMMENT = /^[ \t]*\/\/.*$/gm;
@@ -14,6 +15,7 @@ export function withoutWrapping(text: string): string {
   const begin = text.slice(0, 200);
   const bare = /^\s*(?:```|~~~|\/\/)/.test(begin) ? text.replace(FENCE, '').replace(COMMENT, '') : text;
   if (prefixOf(/^.*\S.*$/m.exec(bare)?.[0] ?? '') === '') return bare;
+  guardLines(bare);
   const lines = bare.split('\n');
   return lines.every((line) => line.trim() === '' || prefixOf(line) !== '')
     ? lines.map((line) => line.replace(BEFORE, '')).join('\n')

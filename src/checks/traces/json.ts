@@ -1,4 +1,5 @@
 /** JSON in a trace, with the same nesting limit as in every other reader. */
+import { guardJson } from '#base/memory-guard.ts';
 import { isNestedTooDeep, MAX_NESTING } from '#base/nesting.ts';
 import { TraceError } from './trace-error.ts';
 
@@ -15,6 +16,7 @@ export function isJsonArray(value: Json | undefined): value is readonly Json[] {
 
 /** `line` is where the text begins. Throws TraceError. */
 export function parseObject(text: string, line: number): JsonObject {
+  guardJson(text);
   let value: Json;
   try {
     value = JSON.parse(text) as Json;
@@ -29,6 +31,7 @@ export function parseObject(text: string, line: number): JsonObject {
 
 /** Returns null if the text is not a JSON object within the nesting limit. */
 export function tryParseObject(text: string): JsonObject | null {
+  guardJson(text);
   try {
     const value = JSON.parse(text) as Json;
     return isJsonObject(value) && !isNestedTooDeep(value) ? value : null;

@@ -3,6 +3,7 @@ import { createHash } from 'node:crypto';
 import * as v from 'valibot';
 import { outcomeStrings } from '#app/narration/verdicts/strings/en.ts';
 import { canonical } from '#base/fingerprint.ts';
+import { guardJson } from '#base/memory-guard.ts';
 import { addAudits } from '#checks/fuzz/tally.ts';
 import { sumUnguaranteed } from '#checks/search-states.ts';
 import { play } from '#kernel/replay.ts';
@@ -124,6 +125,7 @@ export function reportIn(context: Context, file: string): string {
 }
 
 export function parsedJson(text: string): unknown {
+  guardJson(text);
   try {
     return JSON.parse(text);
   } catch {

@@ -3,6 +3,7 @@
  * grading.
  */
 import { parametersOf } from '#app/learn/exercises/link.ts';
+import { guardPieces } from '#base/memory-guard.ts';
 import { singleArgument } from '#cli/arguments.ts';
 import { BadInput, defineCommand, EXIT, table, writeJson, type Context } from '#cli/command.ts';
 import { JSON_FLAG } from '#cli/flags.ts';
@@ -64,10 +65,13 @@ export const grade = defineCommand({
   },
 });
 
+const ROW_BYTES = 1_000;
+
 /** `source` is a file or a single link. */
 function listIn(context: Context, source: string): readonly Submission[] {
   const isInline = isLink(source) || /(?:^|#)(?:exercise|challenge|lesson)=/.test(source);
   const text = isInline ? source : textOf(context, source);
+  guardPieces(text, '\r\n', ROW_BYTES);
   const list = readList(linkInWebPage(text) ?? text);
   if (list.every(({ link }) => link === null))
     throw new BadInput(`${isInline ? cli.wrong.theLink : source}: ${strings.noLinks}`);

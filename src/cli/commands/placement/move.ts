@@ -1,6 +1,6 @@
 /** `move`: lists the keys that move when the nodes change, and compares their share with the minimum. */
 import { warnOfIgnoredFlags } from '#cli/ignored-flags.ts';
-import { apartOf, asBadInput } from '#library/place.ts';
+import { apartOf, asBadInput, guardKeys } from '#library/place.ts';
 import { listAssumptions } from '#placement/assumptions.ts';
 import {
   countLoss,
@@ -114,6 +114,7 @@ function documentOf(
     placeCopies(placement, keys, replicas ?? 1, apartOf(placement.members));
   const [before, after] = [copiesOf(was), copiesOf(is)];
   const { moved, share, least, fromSurvivors, pairs } = disruptionOf(before.homes, after.homes);
+  guardKeys(moved, 2);
   const name = ({ members, owners }: Assigned, key: number): string | null => members[owners[key]!]?.id ?? null;
   const ups = [before, after].map(({ members }) => members.filter(({ up }) => up).length) as [number, number];
   return {

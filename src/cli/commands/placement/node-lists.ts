@@ -1,5 +1,6 @@
 /** Finds the entries of the node lists that a command is given: typed out, as a count, or in files. */
 import { splitLines } from '#base/lines.ts';
+import { guardPieces } from '#base/memory-guard.ts';
 import { splitList, wholeNumber } from '#cli/arguments.ts';
 import { BadInput, type Context } from '#cli/command.ts';
 import { textIfPresent } from '#cli/file-text.ts';
@@ -10,6 +11,7 @@ export type NodeList = readonly [flag: string, entries: readonly string[]];
 
 export const FILE_NAME = /\.(?:txt|[ct]sv|json|ya?ml|conf|cfg|ini|li?st)$/i;
 const MAX_COUNT = 10_000;
+const NODE_BYTES = 2_000;
 
 /** `keys` is the value of --keys, which may also be stdin. */
 export function readNodeLists(
@@ -54,6 +56,7 @@ function readFile(context: Context, flag: string, path: string): readonly string
 }
 
 function entriesOfLines(text: string): readonly string[] {
+  guardPieces(text, '\r\n,', NODE_BYTES);
   return splitLines(text)
     .filter((line) => !line.trimStart().startsWith('#'))
     .flatMap(splitList)
