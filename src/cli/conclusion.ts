@@ -2,13 +2,13 @@
 import { describeCutShort, findFurtherRound, replayToBranch, tellBranch } from '#app/narration/rounds/tell-run.ts';
 import { computeUntil } from '#app/play/compare/differences.ts';
 import { firstBranch } from '#app/run/branch.ts';
-import { findOpenEnd, type OpenEnd } from '#library/early-end.ts';
+import type { OpenEnd, OpenRun } from '#library/early-end.ts';
 import type { RoundsResult } from '#library/types.ts';
 import { longestChosenTime } from '#model/changed-settings.ts';
 import { hasWorkload } from '#model/clients.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Millis } from '#model/protocol.ts';
-import type { Scenario, Scripted, Trace } from '#model/trace.ts';
+import type { Trace } from '#model/trace.ts';
 import type { World } from '#model/world.ts';
 import { cli, LANGUAGE } from './strings/strings.ts';
 
@@ -44,14 +44,10 @@ export function hasEndlessRounds(world: World): boolean {
 /** A run that still has rounds after this many more may never settle. */
 const MOST_FURTHER_ROUNDS = 12;
 
-/** Like `findOpenEnd`. A raised time can also delay rounds, such as the expiry of a lease, so the end waits for those. */
-export async function findNarratedEnd(
-  plugin: ProtocolPlugin,
-  scenario: Scenario,
-  usual: Millis,
-  script: readonly Scripted[],
-): Promise<OpenEnd> {
-  const { events, ...end } = findOpenEnd(plugin, scenario, usual, '--until', script);
+/** Like `OpenRun.findEnd`. A raised time can also delay rounds, such as the expiry of a lease, so the end waits for those. */
+export async function findNarratedEnd(run: OpenRun): Promise<OpenEnd> {
+  const { plugin, scenario, script } = run;
+  const { events, ...end } = run.findEnd('--until');
   if (end.warning !== null || script.length > 0 || longestChosenTime(plugin, scenario) === 0) return end;
   if (events > MOST_NARRATED_EVENTS) return end;
   const branch = firstBranch(plugin, scenario);

@@ -23,6 +23,7 @@ import type { Millis } from '#model/protocol.ts';
 import { SETTING_KEYS } from '#model/setting-names.ts';
 import { printPlan } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';
+import type { Moment } from '#model/world.ts';
 import type { Context } from './command.ts';
 import { cli, LANGUAGE } from './strings/strings.ts';
 
@@ -56,8 +57,13 @@ export function warnOfTimeouts(
   for (const warning of describeDefaultTimeouts(plugin, scenario, LANGUAGE, timeouts, world)) context.warn(warning);
 }
 
-export function warnOfPlan(context: Context, plugin: ProtocolPlugin, scenario: Scenario): void {
-  for (const warning of planWarningsOf(plugin, scenario)) context.warn(warning);
+export function warnOfPlan(
+  context: Context,
+  plugin: ProtocolPlugin,
+  scenario: Scenario,
+  moments?: Iterable<Moment>,
+): void {
+  for (const warning of planWarningsOf(plugin, scenario, moments)) context.warn(warning);
 }
 
 const QUOTED_LINES = 6;

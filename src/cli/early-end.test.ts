@@ -1,7 +1,8 @@
 /** @module-tag slow */
-import { describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { measure, run } from '#library/index.ts';
 import { plugins } from '#protocols/index.ts';
+import raft from '#protocols/raft/index.ts';
 import { commandLine } from '#testing/command-line/command-line.ts';
 
 const lab = (line: string | readonly string[]) => commandLine(line, { plugins });
@@ -12,6 +13,14 @@ const REAL_TICK = 'run zab --servers 3 --set tickTime=2000 --plan "3s isolate le
 const SMALL_STORE = 'store --set shards=1 --rate 50';
 
 describe('run', () => {
+  test('a typed plan is simulated once for its warnings, its end and its result', async () => {
+    const step = vi.spyOn(raft.protocol, 'step');
+    onTestFinished(() => step.mockRestore());
+    const { operations, messages } = await json('run raft --plan "1s write x = 1; 20s write x = 2"');
+    expect(operations).toMatchObject([{ outcome: 'ok' }, { outcome: 'ok' }]);
+    expect(step.mock.calls.filter(([, input]) => input.type === 'message')).toHaveLength(messages.delivered);
+  });
+
   test.each([
     [REAL_TICK, 2],
     ['run raft --plan "9900ms crash leader"', 2],

@@ -1,6 +1,5 @@
 /** Replays traces. The same trace produces the same moments on every machine and in every host. */
 import { canonical } from '#base/fingerprint.ts';
-import { guardMemory } from '#base/memory-guard.ts';
 import { fmix32 } from '#base/prng.ts';
 import type { Protocol } from '#model/protocol.ts';
 import type { Scenario, Trace } from '#model/trace.ts';
@@ -22,7 +21,6 @@ export function* play<S, M, D>(
   while (moment.world.seq < length) {
     const next = scheduler(moment.world);
     if (next === null) return;
-    guardMemory();
     moment = apply(protocol, scenario, moment.world, next[1], next[0]);
     yield moment;
   }

@@ -3,7 +3,7 @@
  * end. It needs no narration, which the library cannot load synchronously.
  */
 import { play } from '#kernel/replay.ts';
-import { clockScheduler, clockSchedulerUntil, scriptScheduler } from '#kernel/schedule.ts';
+import { clockScheduler, clockSchedulerUntil, scriptScheduler, type Scheduler } from '#kernel/schedule.ts';
 import { longestChosenTime } from '#model/changed-settings.ts';
 import { hasWorkload } from '#model/clients.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
@@ -11,6 +11,7 @@ import type { Millis, NodeId, OpId } from '#model/protocol.ts';
 import type { Scenario, Scripted } from '#model/trace.ts';
 import { LIMITS, type Moment, type World } from '#model/world.ts';
 import { strings } from './input.ts';
+import type { RunRecord } from './record.ts';
 
 /** How many further events are simulated for a response, and for an election. */
 const RESPONSE_EVENTS = 20_000;
@@ -22,40 +23,88 @@ export interface OpenEnd {
   readonly warning: string | null;
 }
 
-/**
- * Goes on from `usual` to the last response, or else to an election. `option` is the one that sets the end. The result's
- * `events` counts those up to `usual`.
- */
-export function findOpenEnd(
-  plugin: ProtocolPlugin,
-  scenario: Scenario,
-  usual: Millis,
-  option: string,
-  script: readonly Scripted[] = [],
-): OpenEnd & { readonly events: number } {
-  const requests = new AwaitedRequests(plugin, scenario);
-  let end!: World;
-  const scheduler = scriptScheduler(script, clockSchedulerUntil(scenario, usual));
-  for (const moment of play(plugin.protocol, scenario, scheduler, LIMITS.moments)) {
-    requests.add(moment);
-    end = moment.world;
+/** A run whose end is not known yet. The events up to its usual end are simulated once, for all that need them. */
+export class OpenRun {
+  readonly plugin: ProtocolPlugin;
+  readonly scenario: Scenario;
+  readonly script: readonly Scripted[];
+  private readonly usual: Millis;
+  private readonly record: RunRecord | undefined;
+  private readonly requests: AwaitedRequests;
+  private readonly source: Iterator<Moment>;
+  private world!: World;
+
+  /** Only a run without a script can have a `record`. */
+  constructor(
+    plugin: ProtocolPlugin,
+    scenario: Scenario,
+    usual: Millis,
+    { script = [], record }: { readonly script?: readonly Scripted[]; readonly record?: RunRecord } = {},
+  ) {
+    this.plugin = plugin;
+    this.scenario = scenario;
+    this.script = script;
+    this.usual = usual;
+    this.record = record;
+    this.requests = new AwaitedRequests(plugin, scenario);
+    const scheduler = scriptScheduler(script, clockSchedulerUntil(scenario, usual));
+    this.source = play(plugin.protocol, scenario, scheduler, LIMITS.moments);
   }
-  const events = end.seq;
-  const isWaiting = (world: World): boolean => requests.first(world) !== undefined || world.postponed !== undefined;
-  if (!isWaiting(end) && longestChosenTime(plugin, scenario) === 0) return { until: usual, warning: null, events };
-  // Random loss deposes every leader sooner or later.
-  let awaitsElection = end.network.loss === 0;
-  const length = Math.min(LIMITS.moments, end.seq + (isWaiting(end) ? RESPONSE_EVENTS : ELECTION_EVENTS));
-  let until = usual;
-  for (const moment of play(plugin.protocol, scenario, clockScheduler(scenario), length, end)) {
-    const isElection = moment.effects.some((effect) => effect.type === 'fact' && effect.fact.type === 'leads');
-    if (requests.add(moment) || (isElection && awaitsElection)) until = moment.world.now;
-    awaitsElection &&= !isElection;
-    end = moment.world;
-    if (until > usual && !isWaiting(end)) break;
+
+  /** Returns null at the usual end. */
+  private step(): Moment | null {
+    const next = this.source.next();
+    if (next.done === true) return null;
+    this.requests.add(next.value);
+    this.record?.addAll([next.value]);
+    this.world = next.value.world;
+    return next.value;
   }
-  const client = end.seq === length && length < LIMITS.moments ? requests.first(end) : undefined;
-  return { until, warning: client === undefined ? null : strings.earlyEnd.pending(until, client, option), events };
+
+  private *beyondUsualEnd(scheduler: Scheduler, length: number = LIMITS.moments): Generator<Moment> {
+    for (const moment of play(this.plugin.protocol, this.scenario, scheduler, length, this.world))
+      if (moment.choice !== null) yield moment;
+  }
+
+  /** Every moment, also beyond the usual end. It must come before `findEnd`, and can be left at any time. */
+  *moments(): Generator<Moment> {
+    for (let moment = this.step(); moment !== null; moment = this.step()) yield moment;
+    yield* this.beyondUsualEnd(clockScheduler(this.scenario));
+  }
+
+  /**
+   * Goes on from the usual end to the last response, or else to an election. `option` is the one that sets the end. The
+   * result's `events` counts those up to the usual end.
+   */
+  findEnd(option: string): OpenEnd & { readonly events: number } {
+    const { plugin, scenario, usual, requests } = this;
+    while (this.step() !== null);
+    let end = this.world;
+    const events = end.seq;
+    const isWaiting = (world: World): boolean => requests.first(world) !== undefined || world.postponed !== undefined;
+    if (!isWaiting(end) && longestChosenTime(plugin, scenario) === 0) return { until: usual, warning: null, events };
+    // Random loss deposes every leader sooner or later.
+    let awaitsElection = end.network.loss === 0;
+    const length = Math.min(LIMITS.moments, end.seq + (isWaiting(end) ? RESPONSE_EVENTS : ELECTION_EVENTS));
+    let until = usual;
+    for (const moment of this.beyondUsualEnd(clockScheduler(scenario), length)) {
+      const isElection = moment.effects.some((effect) => effect.type === 'fact' && effect.fact.type === 'leads');
+      if (requests.add(moment) || (isElection && awaitsElection)) until = moment.world.now;
+      awaitsElection &&= !isElection;
+      end = moment.world;
+      if (until > usual && !isWaiting(end)) break;
+    }
+    const client = end.seq === length && length < LIMITS.moments ? requests.first(end) : undefined;
+    return { until, warning: client === undefined ? null : strings.earlyEnd.pending(until, client, option), events };
+  }
+
+  /** Completes the record. It must come after `findEnd`, and `until` must not be before the usual end. */
+  recordUntil(until: Millis): RunRecord {
+    const record = this.record!;
+    record.until = until;
+    record.addAll(this.beyondUsualEnd(clockSchedulerUntil(this.scenario, until)));
+    return record;
+  }
 }
 
 /** The pending operations, except those that traffic or a load has begun since the plan's last line. */

@@ -2,12 +2,13 @@
 import { findPlanWarnings } from '#app/play/plan-warnings/plan-warnings.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Scenario } from '#model/trace.ts';
+import type { Moment } from '#model/world.ts';
 import { LANGUAGE } from './input.ts';
 
 export function planWarningsOf(
   { protocol }: ProtocolPlugin,
   scenario: Scenario,
-  maxEvents?: number,
+  events?: number | Iterable<Moment>,
 ): readonly string[] {
-  return findPlanWarnings(protocol, scenario, maxEvents).map((warning) => warning[LANGUAGE]);
+  return findPlanWarnings(protocol, scenario, events).map((warning) => warning[LANGUAGE]);
 }

@@ -1,6 +1,7 @@
 /** Collects the results of a run event by event. Past events are not kept, so the run can be of any length. */
 import { valueText } from '#app/site/exports/events.ts';
 import { idleLine } from '#kernel/idle-lines.ts';
+import { guardMemory } from '#base/memory-guard.ts';
 import { runToEnd } from '#base/run-to-end.ts';
 import { items } from '#base/sequence.ts';
 import { checkHistory } from '#checks/consistency.ts';
@@ -43,7 +44,8 @@ const CONFIGURATIONS = { linearizable: 100_000, sequential: 4_000 };
 export class RunRecord {
   readonly plugin: ProtocolPlugin;
   readonly scenario: Scenario;
-  private readonly until: Millis;
+  /** May be changed until the verdicts are asked for. */
+  until: Millis;
   private checks: RunChecks;
   private costs: Costs = NO_COSTS;
   private readonly idle: RunResult['withoutEffect'][number][] = [];
@@ -94,7 +96,9 @@ export class RunRecord {
 
   /** Adds moments until there are no more, or a violation ends the run. */
   addAll(moments: Iterable<Moment>): void {
+    if (hasEnded(this.plugin, this.checks.checkState)) return;
     for (const moment of moments) {
+      guardMemory();
       this.add(moment);
       if (hasEnded(this.plugin, this.checks.checkState)) return;
     }

@@ -28,6 +28,7 @@ import { defaultEndOf, isOpenEnded, scenarioOf } from '#cli/commands/run.ts';
 import { baseForNewRun, baseOf, isFileOrLink } from '#cli/run-base.ts';
 import { CLUSTER_FLAGS, NETWORK_FLAGS, RUN_FLAGS } from '#cli/run-flags.ts';
 import { isCodeFile } from '#cli/own-file.ts';
+import { OpenRun } from '#library/early-end.ts';
 import { findNarratedEnd } from '#cli/conclusion.ts';
 import { warnOfCorrectedRun, warnOfPlan } from '#cli/diagnosis.ts';
 import { describeNotes, repeatActions, warnOfNewRun } from '#cli/recording.ts';
@@ -135,7 +136,7 @@ async function newRuns(context: Context, flags: Flags, first?: string, second?: 
     const { plugin, scenario, script } = branches[side];
     const usual = defaultEndOf(scenario, base, own.plan);
     if (!isOpenEnded(base, own)) return usual;
-    const { until, warning } = await findNarratedEnd(plugin, scenario, usual, script);
+    const { until, warning } = await findNarratedEnd(new OpenRun(plugin, scenario, usual, { script }));
     if (warning !== null) context.warn(`${LETTERS[side]}: ${warning}`);
     return until;
   };
