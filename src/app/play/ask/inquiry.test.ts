@@ -52,7 +52,7 @@ test.for(RECALLING)(
     for (const typed of inquiry.list()) {
       const question = inquiry.pose(typed);
       if (question.recall === undefined) continue;
-      const outcome = vi.fn<typeof question.outcome>(question.outcome);
+      const outcome = vi.fn<typeof question.outcome>((moment) => question.outcome(moment));
       expect(inquiry.rule({ ...question, outcome })?.answer, typed).toBe(typed.startsWith('committed') ? 'yes' : 'no');
       expect(outcome.mock.calls.length, typed).toBeLessThan(20);
     }
