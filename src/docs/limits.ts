@@ -175,7 +175,7 @@ const MEMORY = [
     ['work', 'when the heap is nearly full'],
     [
       ['reading a file, or a history for `judge`', 'refused'],
-      ['a plan, which needs about 1 KB per line and 32 bytes per character', 'refused before it runs'],
+      ['a plan, which needs about 1 KB per line and 64 bytes per character', 'refused before it runs'],
       ['placing keys, at about 250 bytes per key and 100 per replica', 'refused'],
       ['playing a new run', 'refused'],
       ['checking a history', 'the verdict is unknown, unless a violation has been found'],

@@ -20,7 +20,7 @@ export function remarkInLine(line: string): SavedRemark | null {
 
 /** What a plan needs until its run has been reported, for each line and for each character. */
 const LINE_BYTES = 1_000;
-const CHARACTER_BYTES = 32;
+const CHARACTER_BYTES = 64;
 
 export function splitRemarks(lines: readonly string[]): PlanWithRemarks {
   guardBytes(lines.reduce((bytes, line) => bytes + LINE_BYTES + CHARACTER_BYTES * line.length, 0));
