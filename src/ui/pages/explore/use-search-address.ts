@@ -52,8 +52,13 @@ export function useSearchAddress(query: string): Opened {
   const lab = useLab();
   const draft = useStore(exploration.store, (state) => state.draft);
   const [opened, setOpened] = useState<Opened>(null);
+  // A reload may come before the first change of the form has reached the address.
+  const isRestored = draft.protocol === '' && draftsOf(lab).get(nameOfDraft('')) !== null;
   /** The query that has been read or written, and the form at that time. */
-  const synced = useRef<{ readonly query: string; readonly draft: unknown }>({ query: '', draft: null });
+  const synced = useRef<{ readonly query: string | null; readonly draft: unknown }>({
+    query: isRestored ? null : '',
+    draft: null,
+  });
 
   useEffect(() => {
     if (query === synced.current.query) return undefined;
