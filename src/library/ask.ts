@@ -42,7 +42,7 @@ export async function askAbout(
   if (loadError !== null) throw badInputOf(loadError);
   const asker = (await loadAsker(branchToAsk(plugin, { ...shared.trace, length: shared.position })))!;
   const { inquiry } = asker;
-  if (inquiry.unsupported !== null) throw new BadInput(phraseText(inquiry.questioner, inquiry.unsupported, LANGUAGE));
+  if (inquiry.unsupported !== null) throw new BadInput(inquiry.unsupported.en);
   for (const typed of questions) if (!isPossible(typed)) orBadInput(() => inquiry.pose(typed));
   const asked = questions.length > 0 ? questions : inquiry.list();
   const whyRefused = limitSearches(inquiry, asked, questions.length > 0);

@@ -3,6 +3,7 @@ import type { Choice } from './choice.ts';
 import type { Localized } from './language.ts';
 import type { Env, Millis, NodeId, RuleId } from './protocol.ts';
 import type { Moment, World } from './world.ts';
+import type { SettingNames } from './setting-names.ts';
 
 /** A `TextRef` whose table has been erased. */
 export type Phrase = readonly [key: string, ...params: unknown[]];
@@ -99,7 +100,7 @@ export interface Questioner<S = unknown, M = unknown, D = unknown, G = unknown, 
   /** The rules on which no argument depends. */
   readonly harmless: readonly RuleId[];
   /** Why there are no questions with these settings, or null. */
-  unsupported?(env: Env): P | null;
+  unsupported?(env: Env, names: SettingNames): P | null;
   at(situation: Situation<S, M, D, G>): Questions<S, M, D, P>;
 }
 

@@ -187,6 +187,8 @@ describe('remarks in a plan', () => {
     ['remark Look', 'a remark needs a moment and a text'],
     ['1s remark', 'a remark needs a moment and a text'],
     ['soon remark Look', 'a remark needs a moment and a text'],
+    ['1s remrk Look', "'remrk' is not an action; did you mean remark?"],
+    ['end remrk: Look', 'did you mean remark?'],
     ['1s remark Look', 'cannot be used in this plan'],
   ])('%j is refused where it would be lost', async (line, message) => {
     const { loadErrors } = assemble(await plugins[0]!.load(), { plan: [line] });

@@ -215,9 +215,9 @@ function checkKindOf({ healthchecks }: File, { pool, servers, warnings }: Sectio
 function warnOfDefaults(section: Section): void {
   const { kind, name, line, mode, statesAbort, warnings } = section;
   if (!lineageOf(section).some(({ topics }) => topics.has('balance')))
-    warnings.push(notice(line, `${kind} ${name}`, (s) => s.warnings.defaultAlgorithm, 'algorithm'));
+    warnings.push(notice(line, `${kind} ${name}`, (s, names) => s.warnings.defaultAlgorithm(names), 'algorithm'));
   if (mode === 'http' && !statesAbort)
-    warnings.push(notice(line, `${kind} ${name}`, (s) => s.warnings.defaultAbort, 'abortOnClose'));
+    warnings.push(notice(line, `${kind} ${name}`, (s, names) => s.warnings.defaultAbort(names), 'abortOnClose'));
 }
 
 function poolOf(file: File, section: Section): Pool {

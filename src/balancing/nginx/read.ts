@@ -168,7 +168,9 @@ function defaultReuseWarning({ name, line, scope, upstream }: Declared, use: Use
   if (upstream.keepalive !== null || scope.isStream) return [];
   const implied: Directive = { name: 'keepalive', args: ['32', 'local'], line, argLines: [], block: null };
   const { isPossible } = reuseIn(use?.scope ?? scope, use?.module ?? 'proxy', implied);
-  return isPossible ? [notice(line, `upstream ${name}`, (s) => s.warnings.defaultReuse, 'keepAlive')] : [];
+  return isPossible
+    ? [notice(line, `upstream ${name}`, (s, names) => s.warnings.defaultReuse(names), 'keepAlive')]
+    : [];
 }
 
 function unusedWarning({ uses }: Found, name: string, line: number): Notice[] {

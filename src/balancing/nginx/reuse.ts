@@ -36,7 +36,9 @@ export function reuseIn(scope: Scope, module: string, keepalive: Directive): Reu
   const prevented = (by: Directive, why: Obstacle): Reuse => ({
     isPossible: false,
     warnings: [
-      notice(by.line, textOf(by), (s) => s.warnings[why], why === 'reuseNeedsHeaders' ? 'keepAlive' : undefined),
+      why === 'reuseNeedsHeaders'
+        ? notice(by.line, textOf(by), (s, names) => s.warnings[why](names), 'keepAlive')
+        : notice(by.line, textOf(by), (s) => s.warnings[why]),
     ],
   });
   if (module === 'uwsgi' || module === 'scgi') return prevented(keepalive, 'noReuse');

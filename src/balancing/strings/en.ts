@@ -1,4 +1,5 @@
 import { formatNumber, joinList } from '#base/english.ts';
+import type { SettingNames } from '#model/setting-names.ts';
 
 /** Quotes the user's text, shortened so that a message stays one readable line. */
 const q = (text: string): string => `“${(text.length > 60 ? `${text.slice(0, 59)}…` : text).replace(/\s+/g, ' ')}”`;
@@ -100,12 +101,12 @@ export const en = {
     methodRedefined: (line: number) => `This replaces the balancing method in line ${line}.`,
     readAs: (text: string, value: string) => `HAProxy reads ${q(text)} as ${value}.`,
     ignoredInFrontend: 'HAProxy ignores this in a frontend. Move it to the backend.',
-    defaultAlgorithm:
-      'There is no “balance” line, so the lab uses roundrobin. From version 3.3 on, HAProxy’s default is random; for that, set algorithm=two-choices.',
-    defaultAbort:
-      'There is no “option abortonclose”, so the lab keeps requests whose clients have left. From version 3.3 on, HAProxy drops them by default; for that, set abortOnClose=true.',
-    defaultReuse:
-      'There is no “keepalive”, so the lab reuses no connections. From version 1.29.7 on, nginx reuses them by default; for that, set keepAlive=on and idleConnections=32.',
+    defaultAlgorithm: (names: SettingNames) =>
+      `There is no “balance” line, so the lab uses roundrobin. From version 3.3 on, HAProxy’s default is random; for that, set ${names.entry('algorithm', 'two-choices')}.`,
+    defaultAbort: (names: SettingNames) =>
+      `There is no “option abortonclose”, so the lab keeps requests whose clients have left. From version 3.3 on, HAProxy drops them by default; for that, set ${names.entry('abortOnClose', true)}.`,
+    defaultReuse: (names: SettingNames) =>
+      `There is no “keepalive”, so the lab reuses no connections. From version 1.29.7 on, nginx reuses them by default; for that, set ${names.entry('keepAlive', 'on')} and ${names.entry('idleConnections', 32)}.`,
     mixedChecks: (first: string) =>
       `The lab has one kind of health check per pool, and checks this server as it does ${q(first)}.`,
     needsHttp: 'This algorithm needs “mode http”. In TCP mode HAProxy falls back to round robin.',
@@ -118,8 +119,8 @@ export const en = {
       'HAProxy refuses anything but “from” and a name after the name of a section. The lab ignores the last word.',
     notASection: (header: string, section: string) =>
       `This does not begin a section, so the lab skips the lines after it as part of ${q(section)}. Did you mean ${q(header)}?`,
-    reuseNeedsHeaders:
-      'Before version 1.29.7, nginx reuses connections only if the location has both “proxy_http_version 1.1” and “proxy_set_header Connection ""”. The lab did not find both, so it reuses none. From 1.29.7 on, reuse is the default; for that, switch on the setting keepAlive.',
+    reuseNeedsHeaders: (names: SettingNames) =>
+      `Before version 1.29.7, nginx reuses connections only if the location has both “proxy_http_version 1.1” and “proxy_set_header Connection ""”. The lab did not find both, so it reuses none. From 1.29.7 on, reuse is the default; for that, switch on the setting ${names.name('keepAlive')}.`,
     reuseNeedsFastcgi: 'Without “fastcgi_keep_conn on” in the location, no connection is reused.',
     closesConnections:
       'This makes the server close the connection after an ordinary request, so “keepalive” has no effect.',

@@ -9,6 +9,7 @@ import { isTrafficWaiting } from '#model/clients.ts';
 import type { PacketId } from '#model/ids.ts';
 import type { NodeId, Plain } from '#model/protocol.ts';
 import { reaches } from '#model/reach.ts';
+import { paramsOnPage } from '#model/setting-titles.ts';
 import { keyReadBy } from '#model/strings/en-phrases.ts';
 import type { Moment, World } from '#model/world.ts';
 import type { Wording } from './beat-text.ts';
@@ -96,9 +97,11 @@ export function explainStep(
 ): { readonly title: string; readonly text: string } | undefined {
   const notes = effects.filter((effect) => effect.type === 'note');
   const note = notes.findLast((one) => !plugin.notes[one.note]?.minor) ?? notes.at(-1);
-  const explained = note && plugin.strings[language].notes[note.note]?.(note.with, node!, scenario.off);
+  if (note === undefined) return undefined;
+  const params = paramsOnPage(note.with, language, plugin);
+  const explained = plugin.strings[language].notes[note.note]?.(params, node!, scenario.off);
   // A minor note without an explanation, such as the name of a handler, says less than the step's messages.
-  return explained?.text === '' && plugin.notes[note!.note]?.minor ? undefined : explained;
+  return explained?.text === '' && plugin.notes[note.note]?.minor ? undefined : explained;
 }
 
 /**

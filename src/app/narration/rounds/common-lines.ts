@@ -6,6 +6,7 @@ import type { History } from '#checks/history.ts';
 import { timerText } from '#model/protocol-strings.ts';
 import type { NodeId, Params } from '#model/protocol.ts';
 import { reaches } from '#model/reach.ts';
+import { paramsOnPage } from '#model/setting-titles.ts';
 import type { Line, Reply, Scene } from '#model/story/story.ts';
 import { isMadeUp } from './made-up-value.ts';
 import type { Voice } from './voice.ts';
@@ -80,7 +81,11 @@ export function reasonSentence(
   node: NodeId,
   params: Params,
 ): string {
-  const { title, text } = plugin.strings[language].notes[note]!(params, node, scenario.off);
+  const { title, text } = plugin.strings[language].notes[note]!(
+    paramsOnPage(params, language, plugin),
+    node,
+    scenario.off,
+  );
   return joinSentences([strings.noteTitle(title), firstSentence(text)]);
 }
 

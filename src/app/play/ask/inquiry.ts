@@ -6,7 +6,8 @@ import type { Choice } from '#model/choice.ts';
 import type { Language } from '#model/language.ts';
 import type { NodeId } from '#model/protocol.ts';
 import type { CellStatus, Phrase, Question, Questioner, Questions } from '#model/question.ts';
-import { sentence, TextError } from '#model/sentence.ts';
+import { sentence, TextError, type Sentence } from '#model/sentence.ts';
+import { SETTING_KEYS } from '#model/setting-names.ts';
 import { resolveText } from '#model/text-ref.ts';
 import type { Moment } from '#model/world.ts';
 import { readQuestion } from './question-text.ts';
@@ -38,7 +39,7 @@ export class Inquiry {
   readonly branch: Branch;
   readonly seq: number;
   /** Why no question can be asked with these settings, or null. */
-  readonly unsupported: Phrase | null;
+  readonly unsupported: Sentence | null;
   /** Why no answer can be "no", or null. */
   readonly doubt: Phrase | null;
   private readonly questions: Questions;
@@ -59,8 +60,11 @@ export class Inquiry {
       observed: checkStates[seq]!.observed,
       past: () => moments.slice(0, seq + 1),
     });
-    this.unsupported = questioner.unsupported?.(env) ?? null;
-    this.doubt = this.unsupported ?? doubtAboutRun(questioner, branch, seq) ?? this.questions.doubt;
+    const unsupported = questioner.unsupported?.(env, SETTING_KEYS) ?? null;
+    this.unsupported =
+      unsupported &&
+      sentence((language, names) => phraseText(questioner, questioner.unsupported!(env, names)!, language));
+    this.doubt = unsupported ?? doubtAboutRun(questioner, branch, seq) ?? this.questions.doubt;
   }
 
   /** All questions about what the servers have now. */
@@ -78,11 +82,11 @@ export class Inquiry {
   /** Throws a TextError if the text is not a question about something in this run. */
   pose(typed: string): Question {
     const { questioner, unsupported } = this;
+    if (unsupported !== null) throw new TextError(unsupported);
     const { verb, subject, literal } = readQuestion(typed, this.branch.scenario.servers);
     const isKnown = subject !== '' && questioner.examples.some((example) => example.startsWith(`${verb} `));
-    const problem =
-      unsupported ?? (isKnown ? null : (['notAQuestion', typed, questioner.examples] satisfies AskPhrase));
-    const posed = problem === null ? this.questions.pose(verb!, subject, literal) : { problem };
+    const problem: AskPhrase = ['notAQuestion', typed, questioner.examples];
+    const posed = isKnown ? this.questions.pose(verb!, subject, literal) : { problem };
     if ('problem' in posed)
       throw new TextError(sentence((language) => phraseText(questioner, posed.problem, language)));
     return posed;

@@ -108,7 +108,8 @@ const Variants = v.pipe(
   v.maxLength(MAX_RUNS - 1),
 );
 
-const explained = (error: LoadError): Sentence => sentence((language) => explain(error, language));
+const explained = (error: LoadError, plugin: ProtocolPlugin | null = null): Sentence =>
+  sentence((language) => explain(error, language, plugin));
 
 /** Returns the test that a query describes, or why it cannot be read. An empty query gives the first experiment of `subject`. */
 export async function decodeLoadTest(
@@ -131,7 +132,7 @@ async function decodeRuns(
   if (subject !== null && !parameters.has('subject')) parameters.set('subject', subject);
   if (!parameters.has('s')) return findExperiment(sources, parameters);
   const { plugin, shared, loadError } = await decodeLink(sources, `#${query}`);
-  if (plugin === null || loadError !== null) return explained(loadError!);
+  if (plugin === null || loadError !== null) return explained(loadError!, plugin);
   if (plugin.measurable === undefined)
     return sentence((language) => loadTestStrings[language].notMeasurable(plugin.strings[language].name));
   const packed = parameters.get('v');

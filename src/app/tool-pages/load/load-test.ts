@@ -12,7 +12,6 @@ import type { ProtocolPlugin } from '#model/plugin.ts';
 import { formSettings } from '#model/presets.ts';
 import type { Millis, Plain } from '#model/protocol.ts';
 import { sentence, sentenceIn, type Sentence } from '#model/sentence.ts';
-import { settingTitles } from '#model/setting-titles.ts';
 import { print, readPlanned } from '#model/text.ts';
 import type { Planned, Scenario } from '#model/trace.ts';
 import { withOtherNodes } from './fault-plan.ts';
@@ -245,8 +244,7 @@ function scenarioOf({ plugin, base }: LoadTest, setup: Setup, duration: Millis):
   const parts = { ...base, ...setup, seed: Number(setup.seed), plan: setup.plan.split('\n') };
   const { scenario, loadErrors } = assembleNew(plugin, parts);
   const [error] = loadErrors;
-  if (error !== undefined)
-    return problemOf(fieldOf(error), (_, language) => explain(error, language, settingTitles(plugin, language)));
+  if (error !== undefined) return problemOf(fieldOf(error), (_, language) => explain(error, language, plugin));
   const text = measureProblem(plugin, scenario, duration);
   return text === null ? scenario : { field: null, text };
 }

@@ -100,7 +100,7 @@ export async function openSecondLink(lab: Lab, sources: readonly PluginSource[],
   const opened = await lab.fetched('', decodeLink(sources, link, Number.MAX_SAFE_INTEGER));
   if (opened === null) return true;
   const { plugin, shared, loadError } = opened;
-  if (plugin === null || loadError !== null) return refuse(explain(loadError!, language));
+  if (plugin === null || loadError !== null) return refuse(explain(loadError!, language, plugin));
   const { noSuchSecond, notMeasurable } = loadTestStrings[language];
   if (plugin.measurable === undefined) return refuse(notMeasurable(plugin.strings[language].name));
   const [start = NaN, duration = NaN] = ['from', 'for'].map((key) => Number(fragmentOf(link)!.get(key) ?? NaN));

@@ -24,7 +24,7 @@ export function planProblem(scenario: Scenario): Sentence | null {
     const seen = command.blind === true ? 0 : (read.get(`${client} ${key}`) ?? 0);
     const next = { written: written + 1, replaced: Math.max(replaced, seen) };
     if (next.written - next.replaced > MAX_VALUES_PER_KEY)
-      return inputError((says) => says.tooManySiblings(key, MAX_VALUES_PER_KEY)).said;
+      return inputError((says, _language, names) => says.tooManySiblings(key, MAX_VALUES_PER_KEY, names)).said;
     keys.set(key, next);
   }
   return null;

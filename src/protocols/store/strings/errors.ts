@@ -1,6 +1,7 @@
 /** Errors in settings and commands. They have their own table so that node workers do not load the other texts. */
 import { joinList } from '#base/english.ts';
 import { defineStrings } from '#model/language.ts';
+import type { SettingNames } from '#model/setting-names.ts';
 import { errorMaker } from '#protocols/shared/kit/strings/errors.ts';
 import type { SettingProblems } from '#protocols/store/node/settings.ts';
 
@@ -43,11 +44,13 @@ export const storeErrorStrings = defineStrings('storeError', {
     )}`,
   diskUsage: (limit: number) =>
     `expected 'disk 500ms', with the time that an fsync takes (whole milliseconds, up to ${limit}), or 'disk off'`,
-  noOtherCopy: 'there is no other copy that could take over; set copies to 2 or more',
-  rebalanceNeedsDirectory: 'only a directory can follow the load; set sharding=directory',
+  noOtherCopy: (names: SettingNames) =>
+    `there is no other copy that could take over; set ${names.name('copies')} to 2 or more`,
+  rebalanceNeedsDirectory: (names: SettingNames) =>
+    `only a directory can follow the load; set ${names.entry('sharding', 'directory')}`,
   tooManyShards: (limit: number) => `at most ${limit} shards can be added`,
-  tooFewSpares: (count: number, spares: number) =>
-    `add-shards ${count} needs spareShards=${count} or more, but it is ${spares}; change the setting, or put the command in the plan`,
+  tooFewSpares: (count: number, spares: number, names: SettingNames) =>
+    `add-shards ${count} needs ${names.entry('spareShards', count)} or more, but it is ${spares}; change the setting, or put the command in the plan`,
   noDisks: 'the store always starts empty, so its nodes cannot be given a disk',
 });
 

@@ -62,9 +62,11 @@ export function parseMonitorCommand(text: string, env: Env): MonitorCommand {
   }
   if (command.op !== 'add-shards') return command;
   const { count } = command;
-  if (count === 0 && sharding !== 'directory') throw storeError((strings) => strings.rebalanceNeedsDirectory);
+  if (count === 0 && sharding !== 'directory')
+    throw storeError((strings, _language, names) => strings.rebalanceNeedsDirectory(names));
   if (count > MAX_SHARDS) throw storeError((strings) => strings.tooManyShards(MAX_SHARDS));
-  if (count > spareShards) throw storeError((strings) => strings.tooFewSpares(count, spareShards));
+  if (count > spareShards)
+    throw storeError((strings, _language, names) => strings.tooFewSpares(count, spareShards, names));
   return command;
 }
 
@@ -80,7 +82,7 @@ export function parseStorageCommand(text: string, env: Env): StorageCommand {
   if (op !== 'transfer') throw storeError((strings) => strings.notAnOperation(text));
   const shard = shardOfNode(`${parseAlias(env.self)?.shard ?? 's1'}a`)!;
   const copies = topologyOf(env.config).shards[shardOfNode(env.self) ?? shard]!;
-  if (copies.length === 1) throw storeError((strings) => strings.noOtherCopy);
+  if (copies.length === 1) throw storeError((strings, _language, names) => strings.noOtherCopy(names));
   if (extra !== undefined || (word !== undefined && !copies.includes(word)))
     throw storeError((strings) => strings.usage(['transfer', ...copies.map((copy) => `transfer ${copy}`)]));
   return { op, target: word ?? null };

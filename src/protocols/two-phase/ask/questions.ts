@@ -24,7 +24,7 @@ export const twoPhaseQuestioner = defineQuestioner<State, Message, Durable, TwoP
   strings: twoPhaseAskStrings,
   examples: ['committed c1.1', 'aborted c1.1'],
   harmless: ['resend-decision', 'inquire'] satisfies TwoPhaseRule[],
-  unsupported: (env) => (booleanSetting(env, 'paxosCommit') ? ['paxosCommit'] : null),
+  unsupported: (env, names) => (booleanSetting(env, 'paxosCommit') ? ['paxosCommit', names.name('paxosCommit')] : null),
   at(situation) {
     const { world, observed, past } = situation;
     const begun = (): readonly Begun[] =>

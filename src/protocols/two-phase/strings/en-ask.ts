@@ -32,7 +32,7 @@ const en = {
     `${isCertain ? 'No other outcome is left. ' : ''}${node} can ${CAUSES[cause]}.`,
   endedNow: (tid: string, isCommit: boolean) => `Transaction ${tid} is now ${isCommit ? 'committed' : 'aborted'}.`,
   toldToVoteNo: (node: NodeId) => `${node} was told to vote No once, but that vote could go to another transaction.`,
-  paxosCommit: 'There are no questions about Paxos Commit. Switch the setting paxosCommit off.',
+  paxosCommit: (setting: string) => `There are no questions about Paxos Commit. Switch the setting ${setting} off.`,
   noTransaction: (tid: string, known: readonly string[]) =>
     `No transaction "${tid}" has begun so far. ${known.length === 0 ? 'Ask at a later event.' : `Ask about ${joinList(known, 'or')}.`}`,
 };

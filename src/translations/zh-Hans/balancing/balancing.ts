@@ -84,12 +84,12 @@ export const table = translate<typeof balancingStrings>('balancing', {
     methodRedefined: (line) => zh`这条指令会覆盖第 ${line} 行的负载均衡方法。`,
     readAs: (text, value) => zh`HAProxy 会把${q(text)}解析为 ${value}。`,
     ignoredInFrontend: '写在 frontend 中时，HAProxy 会忽略这一项。请把它移到 backend 中。',
-    defaultAlgorithm:
-      '配置中没有“balance”指令，所以实验室使用 roundrobin。从 3.3 版起，HAProxy 的默认算法是 random；要模拟新版本，请设置 algorithm=two-choices。',
-    defaultAbort:
-      '没有“option abortonclose”，所以客户端离开后，实验室仍会保留其请求。从 3.3 版起，HAProxy 默认丢弃这些请求；要模拟新版本，请设置 abortOnClose=true。',
-    defaultReuse:
-      '没有“keepalive”，所以实验室不复用连接。从 1.29.7 版起，nginx 默认复用连接；要模拟新版本，请设置 keepAlive=on 和 idleConnections=32。',
+    defaultAlgorithm: (names) =>
+      zh`配置中没有“balance”指令，所以实验室使用 roundrobin。从 3.3 版起，HAProxy 的默认算法是 random；要模拟新版本，请设置 ${names.entry('algorithm', 'two-choices')}。`,
+    defaultAbort: (names) =>
+      zh`没有“option abortonclose”，所以客户端离开后，实验室仍会保留其请求。从 3.3 版起，HAProxy 默认丢弃这些请求；要模拟新版本，请设置 ${names.entry('abortOnClose', true)}。`,
+    defaultReuse: (names) =>
+      zh`没有“keepalive”，所以实验室不复用连接。从 1.29.7 版起，nginx 默认复用连接；要模拟新版本，请设置 ${names.entry('keepAlive', 'on')} 和 ${names.entry('idleConnections', 32)}。`,
     mixedChecks: (first) => `实验室的每个节点池只有一种健康检查，所以按“${first}”的方式检查此节点。`,
     needsHttp: '这个算法需要“mode http”。在 TCP 模式下，HAProxy 会退回到轮询。',
     staticSlowStart: '这个算法的权重是固定的，所以 HAProxy 会忽略“slowstart”。',
@@ -100,8 +100,8 @@ export const table = translate<typeof balancingStrings>('balancing', {
     extraWord: '在配置段的名称后面，HAProxy 只接受“from”加一个名称。实验室会忽略最后一个词。',
     notASection: (header, section) =>
       zh`这一行不是配置段的开头，所以实验室把后面的行当作${q(section)}的一部分跳过了。你是不是想写${q(header)}？`,
-    reuseNeedsHeaders:
-      '在 1.29.7 版之前，只有 location 中同时写了“proxy_http_version 1.1”和“proxy_set_header Connection ""”，nginx 才会复用连接。实验室没有同时找到这两项，所以不复用连接。从 1.29.7 版起默认复用；要模拟这种行为，请开启设置项 keepAlive。',
+    reuseNeedsHeaders: (names) =>
+      zh`在 1.29.7 版之前，只有 location 中同时写了“proxy_http_version 1.1”和“proxy_set_header Connection ""”，nginx 才会复用连接。实验室没有同时找到这两项，所以不复用连接。从 1.29.7 版起默认复用；要模拟这种行为，请开启设置项 ${names.name('keepAlive')}。`,
     reuseNeedsFastcgi: 'location 中没有“fastcgi_keep_conn on”时，连接不会复用。',
     closesConnections: '这项配置会让节点在处理完普通请求后关闭连接，所以“keepalive”不起作用。',
     noReuse: 'uwsgi 和 SCGI 协议不能复用连接，所以这一项不起作用。',

@@ -1,9 +1,11 @@
 /** Lists directives with their lines, and what the lab has to say about each. */
 import { useState } from 'react';
+import { useStore } from 'zustand';
 import type { Notice } from '#balancing/config/parsed.ts';
-import { sentenceIn } from '#model/sentence.ts';
+import { sentenceOnPage } from '#model/setting-titles.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { useLabState } from '#ui/shared/use-lab.ts';
+import { loadPage } from '#app/tool-pages/load/load-store.ts';
 import styles from './config.module.css';
 import { configStrings } from './strings/en.ts';
 
@@ -18,6 +20,7 @@ interface Props {
 export function NoticeList({ notices, onSelect }: Props) {
   const language = useLabState((state) => state.language);
   const strings = configStrings[language];
+  const plugin = useStore(loadPage, ({ test }) => test!.plugin);
   const [shown, setShown] = useState(PAGE);
   return (
     <ul className={styles.notices}>
@@ -32,7 +35,7 @@ export function NoticeList({ notices, onSelect }: Props) {
           )}
           <div>
             <code>{directive}</code>
-            <p>{sentenceIn(reason, language)}</p>
+            <p>{sentenceOnPage(reason, language, plugin)}</p>
           </div>
         </li>
       ))}

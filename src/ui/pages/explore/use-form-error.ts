@@ -5,7 +5,6 @@ import { setupOf, shapeOf, type ExploreDraft } from '#app/tool-pages/explore/exp
 import { budgetsFit } from '#app/tool-pages/explore/fits.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { sentenceIn, TextError } from '#model/sentence.ts';
-import { settingTitles } from '#model/setting-titles.ts';
 import { useLabState } from '#ui/shared/use-lab.ts';
 import { exploreStrings } from './strings/en.ts';
 
@@ -42,7 +41,7 @@ function useShapeError(plugin: ProtocolPlugin | null, { kind, shape }: ExploreDr
     let stays = true;
     if (plugin !== null && kind === 'fuzz')
       void shapeOf(plugin, shape).then(({ loadErrors: [first] }) => {
-        if (stays) setError(first === undefined ? null : explain(first, language, settingTitles(plugin, language)));
+        if (stays) setError(first === undefined ? null : explain(first, language, plugin));
       });
     return () => {
       stays = false;

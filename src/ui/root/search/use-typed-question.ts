@@ -4,7 +4,8 @@ import { phraseText, type Inquiry } from '#app/play/ask/inquiry.ts';
 import { hasQuestions, loadInquire } from '#app/play/ask/load-inquiry.ts';
 import { readQuestion } from '#app/play/ask/question-text.ts';
 import type { LabState } from '#app/state.ts';
-import { sentenceIn, TextError } from '#model/sentence.ts';
+import { TextError } from '#model/sentence.ts';
+import { sentenceOnPage } from '#model/setting-titles.ts';
 import { askAbout } from '#ui/run/asking.ts';
 import { createEntry, type Entry } from './entry.ts';
 
@@ -39,7 +40,7 @@ export function useTypedQuestion({
         },
       });
     } catch (error) {
-      if (error instanceof TextError) return sentenceIn(error.said, language);
+      if (error instanceof TextError) return sentenceOnPage(error.said, language, branch.plugin);
       throw error;
     }
   };

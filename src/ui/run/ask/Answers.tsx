@@ -10,6 +10,7 @@ import { countPresses, showMe } from '#app/play/show-me/show-me.ts';
 import { factsLeftOutOf } from '#app/share/left-out-facts.ts';
 import { isUnspaced, joinSentences } from '#base/prose.ts';
 import type { Phrase } from '#model/question.ts';
+import { sentenceOnPage } from '#model/setting-titles.ts';
 import { askingOf, type Asked } from '#ui/run/asking.ts';
 import { focusOn } from '#ui/shared/keyboard/reached.ts';
 import controls from '#ui/shared/theme/controls.module.css';
@@ -44,7 +45,13 @@ export function Answers({ inquiry, asked }: { readonly inquiry: Inquiry; readonl
   }, [lab, answers]);
   const say = (phrase: Phrase): string => phraseText(inquiry.questioner, phrase, language);
   if (answers.length === 0)
-    return <p className={styles.part}>{inquiry.unsupported === null ? strings.notYet : say(inquiry.unsupported)}</p>;
+    return (
+      <p className={styles.part}>
+        {inquiry.unsupported === null
+          ? strings.notYet
+          : sentenceOnPage(inquiry.unsupported, language, inquiry.branch.plugin)}
+      </p>
+    );
   const facts = factsLeftOutOf(inquiry.branch.scenario);
   const caveats = facts.length === 0 ? [] : [words.unchecked(facts)];
   const [settled] = answers.flatMap((one) => ('settled' in one ? (one.settled ?? []) : []));

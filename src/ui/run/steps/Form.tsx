@@ -11,7 +11,7 @@ import {
 } from 'react';
 import type { FieldError } from '#app/play/steps/edit.ts';
 import { stepStrings } from '#app/play/steps/strings/en.ts';
-import { sentenceIn } from '#model/sentence.ts';
+import { sentenceOnPage } from '#model/setting-titles.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import styles from './steps.module.css';
@@ -31,6 +31,7 @@ interface Props {
 export function Form({ editor, label, submitLabel, autoFocus, submit, fields, otherButtons }: Props) {
   const strings = useStrings(stepStrings).form;
   const language = useLabState((state) => state.language);
+  const plugin = useLabState((state) => state.plugin);
   const [error, setError] = useState<FieldError | null>(null);
   const form = useRef<HTMLFormElement>(null);
   const messageId = useId();
@@ -73,7 +74,7 @@ export function Form({ editor, label, submitLabel, autoFocus, submit, fields, ot
       }))}
       {error !== null && (
         <p id={messageId} className={styles.error} role="alert">
-          {sentenceIn(error.message, language)}
+          {sentenceOnPage(error.message, language, plugin)}
         </p>
       )}
       <div className={styles.buttons}>

@@ -25,8 +25,8 @@ export const table = translate<typeof ringErrorStrings>('ringError', {
     zh`设置${names.quoted('positions')}中，“${word}”的位置上已有 ${by} 的 token，请给每个 token 指定不同的角度`,
   tooManyPositions: (node, most, names) =>
     zh`设置${names.quoted('positions')}给 ${node} 指定的 token 超过了 ${most} 个，请删掉一些`,
-  tooManySiblings: (key, most) =>
-    zh`计划会让键“${key}”的并存版本超过 ${most} 个。写入只会取代客户端读到过的版本，请先读再写、使用更多的键，或把 conflicts 设为 last-writer-wins`,
+  tooManySiblings: (key, most, names) =>
+    zh`计划会让键“${key}”的并存版本超过 ${most} 个。写入只会取代客户端读到过的版本，请先读再写、使用更多的键，或设置 ${names.entry('conflicts', 'last-writer-wins')}`,
   notADisk: (value) => zh`${value} 不是有效的磁盘内容，请写成 { store: { x: '5' } }`,
   notServers,
   noDiskField: (field) => zh`磁盘没有“${field}”字段，可用的字段有 store、members 和 replicasOnly`,

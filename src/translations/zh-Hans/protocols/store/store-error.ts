@@ -35,10 +35,10 @@ export const table = translate<typeof storeErrorStrings>('storeError', {
       '或',
     )}`,
   diskUsage: (limit) => zh`应写成“disk 500ms”（刷盘一次的耗时，取整数毫秒，最大 ${limit}）或“disk off”`,
-  noOtherCopy: '没有其他副本可以接任；请把 copies 设为至少 2',
-  rebalanceNeedsDirectory: '只有按目录分片才能随负载调整；请设置 sharding=directory',
+  noOtherCopy: (names) => zh`没有其他副本可以接任；请把 ${names.name('copies')} 设为至少 2`,
+  rebalanceNeedsDirectory: (names) => zh`只有按目录分片才能随负载调整；请设置 ${names.entry('sharding', 'directory')}`,
   tooManyShards: (limit) => zh`最多只能添加 ${limit} 个分片`,
-  tooFewSpares: (count, spares) =>
-    zh`add-shards ${count} 要求 spareShards 至少为 ${count}，但现在是 ${spares}；请修改这项设置，或者把命令写进计划`,
+  tooFewSpares: (count, spares, names) =>
+    zh`add-shards ${count} 要求 ${names.name('spareShards')} 至少为 ${count}，但现在是 ${spares}；请修改这项设置，或者把命令写进计划`,
   noDisks: '存储系统启动时总是空的，不能为节点指定磁盘内容',
 });

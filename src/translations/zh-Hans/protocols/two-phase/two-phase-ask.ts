@@ -26,7 +26,7 @@ export const table = translate<typeof twoPhaseAskStrings>('two-phase-ask', {
   aborts: (node, cause, isCertain) => zh`${isCertain ? '已经不会有其他结果。' : ''}${node} 可以${CAUSES[cause]}。`,
   endedNow: (tid, isCommit) => zh`事务 ${tid} 现在已${decision(isCommit)}。`,
   toldToVoteNo: (node) => zh`${node} 被要求投一次反对票，但这一票也可能投给另一个事务。`,
-  paxosCommit: 'Paxos Commit 不支持提问。请关闭设置 paxosCommit。',
+  paxosCommit: (setting) => zh`Paxos Commit 不支持提问。请关闭设置 ${setting}。`,
   noTransaction: (tid, known) =>
     zh`到目前为止，事务“${tid}”还没有开始。${known.length === 0 ? '请在之后的事件处提问。' : zh`可以询问 ${joinList(known, '或')}。`}`,
 });

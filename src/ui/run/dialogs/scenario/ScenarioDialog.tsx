@@ -24,7 +24,6 @@ import { RuleFields, SettingFields } from './ScenarioFields.tsx';
 import { useTypedScenario, type Shared } from './use-typed-scenario.ts';
 import { dialogStrings } from '#ui/run/dialogs/strings/en.ts';
 import { completeStart } from '#app/share/complete-start.ts';
-import { settingTitles } from '#model/setting-titles.ts';
 import { discardDraft } from '#ui/shared/dialog/drafts.ts';
 
 interface ScenarioDialogProps {
@@ -42,9 +41,7 @@ export function ScenarioDialog({ plan: given, file: opened }: ScenarioDialogProp
   const { file, known, retry, protocol, typed, choose, edit, editOwn } = useTypedScenario(given, opened);
   const loadError = typed?.loadErrors[0];
   const wrong =
-    loadError === undefined
-      ? undefined
-      : withLabel(strings.invalid, explain(loadError, language, settingTitles(typed!.plugin, language)));
+    loadError === undefined ? undefined : withLabel(strings.invalid, explain(loadError, language, typed!.plugin));
   const start = (editedRow: number | null): void => {
     if (typed === null || loadError !== undefined) return;
     discardDraft(lab);

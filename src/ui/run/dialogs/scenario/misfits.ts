@@ -6,7 +6,7 @@ import { withPlannedClients } from '#model/clients.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { timerText } from '#model/protocol-strings.ts';
 import type { Language } from '#model/language.ts';
-import { sentenceIn } from '#model/sentence.ts';
+import { sentenceOnPage } from '#model/setting-titles.ts';
 import type { Scenario } from '#model/trace.ts';
 
 export interface Misfit {
@@ -32,7 +32,7 @@ export function misfitsOf(
     const [planned] = checkedPlan(loadErrors, plugin, withClients, [text]);
     const [loadError] = loadErrors;
     if (loadError?.kind === 'bad-plan')
-      return [{ line: index + 1, why: sentenceIn(loadError.detail, language), blocks: true }];
+      return [{ line: index + 1, why: sentenceOnPage(loadError.detail, language, plugin), blocks: true }];
     const [, choice] = planned ?? [];
     // A timer that has no display name does not exist.
     const strange = choice?.type === 'fire' && timerText(protocolStrings, choice.timer) === choice.timer;

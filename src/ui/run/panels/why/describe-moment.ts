@@ -18,6 +18,7 @@ import { viewOf } from '#app/plugins/plugin-view.ts';
 import { choiceText } from '#app/play/choices/choice-text.ts';
 import type { ChoiceDescription } from '#app/play/choices/strings/en.ts';
 import type { Language } from '#model/language.ts';
+import { paramsOnPage } from '#model/setting-titles.ts';
 import { commandLabel } from '#model/strings/en-phrases.ts';
 import { inPageNotation } from '#app/plugins/page-notation.ts';
 
@@ -50,6 +51,7 @@ export interface MomentText {
 /** The plugin's and the panels' strings in one language. */
 interface Speech {
   readonly plugin: ProtocolPlugin;
+  readonly language: Language;
   readonly view: View;
   readonly protocolStrings: ProtocolStrings;
   readonly strings: WhyStrings;
@@ -60,6 +62,7 @@ export function describeMoment(now: Now, language: Language): MomentText {
   const { plugin } = branch;
   const speech: Speech = {
     plugin,
+    language,
     view: viewOf(plugin, language),
     protocolStrings: plugin.strings[language],
     strings: drawerStrings[language].why,
@@ -90,13 +93,14 @@ export function headline({ notes, said, refused }: MomentText): string {
   return refused?.title ?? notes[0]?.title ?? said.title;
 }
 
-function notesOf({ moment, branch }: Now, { plugin, protocolStrings }: Speech): readonly ExplainedNote[] {
+function notesOf({ moment, branch }: Now, { plugin, language, protocolStrings }: Speech): readonly ExplainedNote[] {
   return moment.effects.flatMap((effect): ExplainedNote[] => {
     if (effect.type !== 'note') return [];
     const known = plugin.notes[effect.note];
     if (known?.minor === true) return [];
     const say = protocolStrings.notes[effect.note];
-    const why = say?.(effect.with, moment.node ?? '', branch.scenario.off) ?? { title: effect.note, text: '' };
+    const params = paramsOnPage(effect.with, language, plugin);
+    const why = say?.(params, moment.node ?? '', branch.scenario.off) ?? { title: effect.note, text: '' };
     const [title, text] = [inPageNotation(why.title), inPageNotation(why.text)];
     return [{ ...why, title, text, note: effect.note, source: known?.source ?? null, rule: known?.rule ?? null }];
   });
