@@ -63,8 +63,8 @@ export interface ActionContext<S = unknown, M = unknown, D = unknown> {
   readonly world: World<S, M, D>;
   /** The run's past and planned commands and its starting disks, one per line, so that an offer can use a new value. */
   readonly used: string;
-  /** The key that the user is working with, if the run shows one. */
-  readonly key?: string | undefined;
+  /** The keys that the user is working with, the latest first. */
+  readonly keys?: readonly string[];
 }
 
 /** Where a command can go if the user names no server. */

@@ -34,14 +34,15 @@ export interface ServerAction {
 /** The timer at which the shared client gives up. It runs exactly while an operation is pending. */
 export const DEADLINE = 'deadline';
 
-const KEYED_COMMAND = /^(?:put|get|append|cas|delete) ([^\s;]+)/;
+/** Matches each key of a command or a transaction. Without an amount, `add` and `transfer` name servers. */
+const KEYS = /(?<=(?:^|;)\s*)(?:(?:put|get|append|cas|delete) ([^\s;]+)|add (\S+) -?\d|transfer (\S+) (\S+) \d)/g;
 
 /** The actions of a server or client at event `seq`. */
 export function serverActions(branch: Branch, seq: number, node: NodeId): readonly ServerAction[] {
   const { plugin, scenario } = branch;
   const { world } = branch.moments[seq]!;
   if (plugin.actions === undefined) return [];
-  const context = { scenario, world, used: usedIn(branch, seq), key: usersKey(branch, seq) };
+  const context = { scenario, world, used: usedIn(branch, seq), keys: usersKeys(branch, seq) };
   const offers = plugin.actions[scenario.servers.includes(node) ? 'offers' : 'clientOffers']?.(node, context) ?? [];
   return offers.map(({ kind, about = '', target, preparation, operation, via, request, refused }): ServerAction => {
     const sent = request && routeRequest(branch, seq, request);
@@ -65,17 +66,18 @@ export function usedIn({ plugin, scenario, script, histories }: Branch, seq: num
   ].join('\n');
 }
 
-/** The key of the user's latest request. A plan counts too, unless it is that of a built-in scenario. */
-export function usersKey({ plugin, scenario, script }: Branch, seq: number): string | undefined {
+/** The keys of the user's requests, the latest first. A plan counts too, unless it is that of a built-in scenario. */
+export function usersKeys({ plugin, scenario, script }: Branch, seq: number): readonly string[] {
   const plan = canonical(scenario.plan);
   const isBuiltIn = plugin.scenarios.some((preset) => canonical(preset.scenario.plan) === plan);
   const choices = [
     ...(isBuiltIn ? [] : scenario.plan.map(([, choice]) => choice)),
     ...script.filter(([after]) => after < seq).map(([, , choice]) => choice),
   ];
-  return choices
-    .flatMap((choice) => (choice.type === 'request' && KEYED_COMMAND.exec(choice.command)?.[1]) || [])
-    .at(-1);
+  const matches = choices
+    .toReversed()
+    .flatMap((one) => (one.type === 'request' ? [...one.command.matchAll(KEYS)] : []));
+  return [...new Set(matches.flatMap((match) => match.slice(1).filter(Boolean)))];
 }
 
 export interface RoutedRequest {

@@ -95,6 +95,27 @@ test.each(['raft', 'zab', 'multi-paxos', 'ring', 'primary-backup', 'multi-primar
   },
 );
 
+test.each([
+  ['two-phase', 'put x 101; put alice 102; put bob 103'],
+  ['three-phase', 'put bob 101; put alice 102'],
+])('the transactions that %s offers use the user’s keys', async (name, command) => {
+  const lab = await openFirstStory(name);
+  await lab.chooseAll(fromDialog(lab, { command: 'put alice 100; add bob 5' }));
+  for (const choices of [fromCard(lab, 'n1', 'transact'), fromDialog(lab)])
+    expect(choices.at(-1)).toMatchObject({ command });
+});
+
+test('in the sharded store, the cards of a group offer the user’s key if the group owns it', async () => {
+  const lab = await openFirstStory('sharded');
+  await lab.chooseAll(fromDialog(lab, { command: 'put balance 100' }));
+  const { servers } = lab.store.getState().branch.scenario;
+  const offered = servers.map((server) => fromCard(lab, server, 'write')).filter((choices) => choices.length > 0);
+  const own = offered.filter((choices) => print(choices.at(-1)!).endsWith('put balance 101'));
+  expect(own.length).toBeGreaterThan(0);
+  expect(resultOf(lab, own[0]!).outcome).toBe('ok');
+  expect(fromDialog(lab).at(-1)).toMatchObject({ command: 'put balance 101' });
+});
+
 test('the dialog names a cut-off leader that does not get the request', async () => {
   const lab = await openFirstStory('raft');
   const { protocol } = lab.store.getState().plugin;

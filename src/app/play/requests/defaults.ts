@@ -1,6 +1,6 @@
 /** What the request dialog offers before the user has typed anything. */
 import type { Lab } from '#app/lab.ts';
-import { usedIn, usersKey } from '#app/play/faults/server-actions.ts';
+import { usedIn, usersKeys } from '#app/play/faults/server-actions.ts';
 import { controllerOf } from '#app/play/stepping/controller.ts';
 import { clientsOf } from '#app/run/branch.ts';
 import { momentOf, type LabState } from '#app/state.ts';
@@ -26,8 +26,9 @@ function newWrite(state: LabState): string | null {
   const { actions, commands } = branch.plugin;
   if (actions === undefined || commands.usual !== undefined) return null;
   const used = usedIn(branch, cursor);
-  const usual = actions.usualCommand?.({ scenario: branch.scenario, world: momentOf(state).world, used });
-  const [example, key] = [commands.examples[0]!, usersKey(branch, cursor)];
+  const keys = usersKeys(branch, cursor);
+  const usual = actions.usualCommand?.({ scenario: branch.scenario, world: momentOf(state).world, used, keys });
+  const [example, key] = [commands.examples[0]!, keys[0]];
   const isPut = key !== undefined && /^put \S+ \d+$/.test(example);
   return usual ?? withNumber(isPut ? `put ${key} 1` : example, nextNumber(used));
 }

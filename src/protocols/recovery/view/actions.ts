@@ -9,11 +9,11 @@ import { memoryOf } from '#protocols/shared/kit/verify/records.ts';
 import { archiveIn, type Cluster } from './measurements.ts';
 
 export const recoveryActions: Actions<State, Message, Durable> = {
-  offers(to, { world, used, key = 'a' }) {
+  offers(to, { world, used, keys }) {
     const state = memoryOf(world.nodes[to]);
     if (state === null || state.role === 'archive') return [];
     if (state.role !== 'primary') return archiveOf(state.env) === null ? [] : standbyOffers(state, world);
-    const value = nextNumber(used);
+    const [key, value] = [keys?.[0] ?? 'a', nextNumber(used)];
     const requests: readonly ActionOffer[] = [
       { kind: 'write', about: `${key} = ${value}`, request: { to, command: `put ${key} ${value}` } },
       { kind: 'read', about: key, request: { to, command: `get ${key}` } },

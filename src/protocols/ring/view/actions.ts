@@ -24,7 +24,7 @@ export const ringActions: Actions = {
             ...offer,
             request: {
               ...offer.request!,
-              readFirst: (client: NodeId) => missingRead(client, context, context.key ?? 'x'),
+              readFirst: (client: NodeId) => missingRead(client, context, context.keys?.[0] ?? 'x'),
             },
           }
         : offer,

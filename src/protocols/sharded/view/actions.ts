@@ -19,7 +19,7 @@ interface Card extends ActionContext<State, Message, Durable> {
   readonly to: NodeId;
   readonly controller: NodeId;
   readonly config: Config;
-  /** The keys that any group stores. */
+  /** The keys that any group stores, with the user's own first. */
   readonly stored: readonly { readonly key: string; readonly value: string; readonly group: string }[];
 }
 
@@ -46,8 +46,10 @@ function requestAbout({ to, world, config }: Card, group: string, key: string, c
 
 /** A key that is moving stays on the cards of both groups, so that it can be written during the move. */
 function keyOffers(card: Card, { group }: GroupMachine): readonly ActionOffer[] {
-  const { controller, config, stored, used } = card;
-  const owned = [...stored.map(({ key }) => key), ...LETTER_KEYS].find((key) => ownerOf(config, key) === group);
+  const { controller, config, stored, used, keys = [] } = card;
+  const owned = [...keys, ...stored.map(({ key }) => key), ...LETTER_KEYS].find(
+    (key) => ownerOf(config, key) === group,
+  );
   const moving = stored.find((one) => {
     const owner = ownerOf(config, one.key);
     return owner !== one.group && (group === owner || group === one.group);
@@ -92,18 +94,23 @@ export const shardedActions: Actions<State, Message, Durable> = {
     const replicas = Object.values(state.groups).toSorted((a, b) => Number(isLeader(b)) - Number(isLeader(a)));
     const machines = replicas.flatMap(({ machine }) => (machine.kind === 'group' ? [machine] : []));
     if (machines.length === 0) return [];
+    const stored = dataGroups(state.env).flatMap((group) => {
+      const machine = mostAdvancedReplica(world, group)?.[1].machine;
+      return machine?.kind === 'group' ? entriesOf(machine) : [];
+    });
+    const ranks = new Map(context.keys?.map((key, index) => [key, index]));
     const card: Card = {
       ...context,
       to,
       controller: leaderIn(world, CONTROLLER) ?? membersOf(state.env, CONTROLLER)[0]!,
       config: newestConfig(world) ?? machines[0]!.config,
-      stored: dataGroups(state.env).flatMap((group) => {
-        const machine = mostAdvancedReplica(world, group)?.[1].machine;
-        return machine?.kind === 'group' ? entriesOf(machine) : [];
-      }),
+      stored: stored.toSorted((a, b) => (ranks.get(a.key) ?? ranks.size) - (ranks.get(b.key) ?? ranks.size)),
     };
-    // Of a server's groups, the one that it leads comes first.
-    const shown = machines.find((machine) => keyOffers(card, machine).length > 0);
+    // Of a server's groups, the one with the user's key comes first, and then the one that it leads.
+    const [latest] = context.keys ?? [];
+    const owner = latest === undefined ? null : ownerOf(card.config, latest);
+    const shown =
+      machines.find(({ group }) => group === owner) ?? machines.find((machine) => keyOffers(card, machine).length > 0);
     return [
       ...(shown === undefined ? [] : [...keyOffers(card, shown), ...transferOffers(card, shown)]),
       ...machines.flatMap((machine) => membershipOffers(card, machine)),

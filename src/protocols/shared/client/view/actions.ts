@@ -5,11 +5,9 @@ import type { NodeId } from '#model/protocol.ts';
 import { contactsOf } from '#model/reach.ts';
 import type { ClientState } from '#protocols/shared/client/node/client.ts';
 
-export function keyValueOffers(
-  to: NodeId,
-  { scenario, world, used, key = 'x' }: ActionContext,
-): readonly ActionOffer[] {
+export function keyValueOffers(to: NodeId, { scenario, world, used, keys }: ActionContext): readonly ActionOffer[] {
   if (world.nodes[to]!.status === 'down') return [];
+  const key = keys?.[0] ?? 'x';
   const next = nextNumber(used);
   const hasTraffic = clientsIn(world, scenario).some((id) => isSendingTraffic(world, id));
   // Traffic writes 1, 4, 7 and so on to x, and the user's write should be told apart from those.

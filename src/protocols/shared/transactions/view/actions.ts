@@ -6,9 +6,17 @@ import type { ClientState } from '#protocols/shared/client/node/client.ts';
 import { isTransaction } from '#protocols/shared/transactions/node/operations.ts';
 import { keysAcross, ownerOf } from '#protocols/shared/transactions/node/placement.ts';
 
-export function transactionAt(to: NodeId, participants: readonly NodeId[], { used }: ActionContext): ActionRequest {
+/** Writes one key of each participant, and prefers the user's own. */
+export function transactionAt(
+  to: NodeId,
+  participants: readonly NodeId[],
+  { used, keys = [] }: ActionContext,
+): ActionRequest {
   const first = nextNumber(used);
-  const writes = keysAcross(participants).map((key, index) => `put ${key} ${first + index}`);
+  const writes = keysAcross(participants).map((usual, index) => {
+    const key = keys.find((one) => ownerOf(one, participants) === ownerOf(usual, participants)) ?? usual;
+    return `put ${key} ${first + index}`;
+  });
   return { to, command: writes.join('; ') };
 }
 
