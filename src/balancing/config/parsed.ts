@@ -33,7 +33,7 @@ export class ConfigError extends TextError {
   readonly reason: Sentence;
 
   constructor(line: number | null, phrase: Phrase) {
-    super(localize(line === null ? phrase : (s) => s.atLine(line, phrase(s))));
+    super(localize(line === null ? phrase : (s, names) => s.atLine(line, phrase(s, names))));
     this.line = line;
     this.reason = localize(phrase);
   }
