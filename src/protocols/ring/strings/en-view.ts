@@ -100,6 +100,7 @@ export const englishView = {
     overwrote: (key: string, values: readonly string[]) => `wrongly overwrote ${key} = ${values.join(' | ')}`,
     discarded: (text: string | null, at: number) =>
       `discarded ${text === null ? 'a delete' : `“${text}”`} (timestamp ${at})`,
+    outranks: (text: string, at: number) => `beats “${text}” (timestamp ${at})`,
     deletedHint: (home: string) => `deleted its hint for ${home}`,
     askedBy: (client: string) => `asked directly by ${client}`,
     inReadQuorum: 'in the read’s quorum',

@@ -1,9 +1,15 @@
 /** The words beside a server's copy that explain what happened to it. An uneventful first write has none. */
 import { valueAt } from '#base/key-table.ts';
 import type { NodeId } from '#model/protocol.ts';
-import { booleanSetting } from '#protocols/ring/node/settings.ts';
+import { booleanSetting, conflicts } from '#protocols/ring/node/settings.ts';
 import type { ViewStrings } from '#protocols/ring/strings/en-view.ts';
-import { containsVersion, idsOn, versionNamed } from '#protocols/ring/verify/causal-history.ts';
+import {
+  acknowledgedVersions,
+  containsVersion,
+  idsOn,
+  versionNamed,
+  type KnownVersion,
+} from '#protocols/ring/verify/causal-history.ts';
 import { diskOf, memoryOf } from '#protocols/ring/verify/records.ts';
 import { isRepaired } from '#protocols/ring/verify/repairs.ts';
 import { answerOf, idsNotIn, idsOf, type Item } from '#protocols/shared/conflicts/node/items.ts';
@@ -88,4 +94,16 @@ export function undeliveredTo({ focus, observed, disks }: RingContents, node: No
   if (former?.key !== key || former.home === null) return null;
   if (valueAt(disks.get(node)?.hints[former.home], key) !== undefined) return null;
   return isRepaired(observed, disks.get(former.home) ?? null, { key, ids: idsOf(former.item) }) ? null : former.home;
+}
+
+/** Under last-writer-wins, the latest acknowledged write, if the server's copy is of an earlier one with a greater timestamp. */
+export function outrankedWrite({ observed, disks }: RingContents, node: NodeId, key: string): KnownVersion | null {
+  if (conflicts(observed) !== 'last-writer-wins' || !disks.has(node)) return null;
+  const kept = versionNamed(observed, key, idsOn(disks.get(node)!, key, false)[0] ?? '');
+  if (kept?.acked == null) return null;
+  const writes = acknowledgedVersions(observed, key).toSorted((a, b) => a.acked! - b.acked!);
+  const latest = writes.at(-1);
+  const isOutranked =
+    latest !== undefined && latest.op !== kept.op && latest.acked! > kept.acked && latest.at < kept.at;
+  return isOutranked ? latest : null;
 }

@@ -139,6 +139,14 @@ test.each([
   expect(pictureAt(id, until).summary[1]).toBe(text);
 });
 
+test('the rows show a write that has lost to a wrong clock, once it is acknowledged', () => {
+  const rowsAt = (id: ScenarioId, until: number) =>
+    pictureAt(id, until).walk!.stops.map(({ copy, remark }) => [copy!.state, remark]);
+  expect(rowsAt('clock-skew', 800)).toEqual(Array(3).fill(['lost', 'beats “new” (timestamp 410)']));
+  expect(rowsAt('clock-skew', 415).flat()).not.toContain('lost');
+  expect(rowsAt('clock-skew-siblings', 800).flat()).not.toContain('lost');
+});
+
 test('a version whose number was reused is in conflict, and is not called stale', () => {
   expect(stopAt('names-reused', 2_310, 'n3').copy!.state).toBe('conflict');
 });

@@ -12,7 +12,16 @@ import { acknowledgedVersions, containsVersion, idsOn } from '#protocols/ring/ve
 import { memoryOf } from '#protocols/ring/verify/records.ts';
 import { compareCopies, deliveriesIn } from './census.ts';
 import type { RingContents } from './contents.ts';
-import { decisionRemark, formerValues, hasTwin, isUnsynced, undeliveredTo, valuesOf, versionNote } from './evidence.ts';
+import {
+  decisionRemark,
+  formerValues,
+  hasTwin,
+  isUnsynced,
+  outrankedWrite,
+  undeliveredTo,
+  valuesOf,
+  versionNote,
+} from './evidence.ts';
 import type { OperationFocus } from './focus.ts';
 
 type Says = ViewStrings['walk'];
@@ -47,7 +56,7 @@ export function walkOf(
     ...[...fallbacksOf(contents, key, op)]
       .filter(([node, home]) => !replicas.includes(node) && replicas.includes(home))
       .map(([node, home]) => stop(node, home, says.fallback(home))),
-  ].map((one) => nameMissingSiblings(contents, key, one, says));
+  ].map((one) => nameLostWrite(contents, key, nameMissingSiblings(contents, key, one, says), says));
   return { key, at: position / CIRCLE, stops: stops.toSorted((a, b) => distanceTo(a.node) - distanceTo(b.node)) };
 }
 
@@ -77,6 +86,13 @@ function markStale(
   if (copy?.state !== 'coming' || !copy.isStored) return copy;
   const isKept = containsVersion(observed, key, idsOn(disks.get(node)!, key, false));
   return acknowledgedVersions(observed, key).every(isKept) ? copy : { ...copy, state: 'stale' };
+}
+
+/** The copies agree after a write has lost to a wrong clock, so nothing else in the picture would show the loss. */
+function nameLostWrite(contents: RingContents, key: string, stop: WalkStop, says: Says): WalkStop {
+  const lost = outrankedWrite(contents, stop.node, key);
+  if (lost === null || stop.copy === undefined) return stop;
+  return { ...stop, copy: { ...stop.copy, state: 'lost' }, remark: stop.remark || says.outranks(lost.value!, lost.at) };
 }
 
 /** Calling a concurrent version stale would suggest that it is going to be replaced. */

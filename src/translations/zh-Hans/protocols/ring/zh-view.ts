@@ -87,6 +87,7 @@ export const chineseView = {
     keepsHints: (homes) => zh`代 ${list(homes)} 暂存`,
     overwrote: (key, values) => zh`错误地覆盖了 ${key} = ${values.join(' | ')}`,
     discarded: (text, at) => (text === null ? zh`丢弃了删除操作（时间戳 ${at}）` : zh`丢弃了“${text}”（时间戳 ${at}）`),
+    outranks: (text, at) => zh`胜过“${text}”（时间戳 ${at}）`,
     deletedHint: (home) => zh`删除了代 ${home} 暂存的副本`,
     askedBy: (client) => zh`由 ${client} 直接请求`,
     inReadQuorum: '属于本次读 Quorum',

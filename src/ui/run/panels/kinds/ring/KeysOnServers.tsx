@@ -32,7 +32,11 @@ export function KeysOnServers({ panel: { title, owners }, ring }: Props) {
   const hasSeveralKeys = columns.some(({ key }) => key !== (walk ?? columns[0]!).key);
   const sides = groupsOf(rows, (a, b) => isCut(world.links, a, b));
   const layout = size !== null && hasSeveralKeys ? layoutGrid(size, ring, sides.length - 1) : null;
-  const isGrid = layout !== null && (!layout.isTiny || walk === null || hasTraffic);
+  // Low rows show only the key of the latest request.
+  const hasOtherLoss = columns.some(
+    ({ key, cells }) => key !== walk?.key && Object.values(cells).some(({ state }) => state === 'lost'),
+  );
+  const isGrid = layout !== null && (!layout.isTiny || walk === null || hasTraffic || hasOtherLoss);
   const name = (node: string) => (
     <>
       <button
