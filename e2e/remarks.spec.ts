@@ -94,13 +94,13 @@ test('a stranger’s text stays a quotation, also for a screen reader in an embe
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true });
 
-  test('a remark of three lines leaves the sentence and the first two logs in view', async ({ lab, page }) => {
+  test('a remark of three lines leaves the sentence and all five logs in view', async ({ lab, page }) => {
     const text = 'The leader has crashed, but the others do not know it yet. They find out only when a timer runs out.';
     await lab.open(await linkTo({ ...TWO_RUNS, servers: 5, remarks: [`600ms: ${text}`] }));
     await button(page, 'Next remark').tap();
     await expect(remarkOf(page)).toHaveText(text);
     await expect(lab.sentence).toBeInViewport({ ratio: 1 });
-    await expect(lab.picture.getByRole('rowheader').nth(1)).toBeInViewport({ ratio: 0.9 });
+    await expect(lab.picture.getByRole('rowheader').nth(4)).toBeInViewport({ ratio: 0.9 });
   });
 });
 

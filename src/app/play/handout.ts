@@ -48,6 +48,20 @@ export interface Handout {
 
 export const handoutOf = cachedPerObject((_lab: Lab) => createStore<Handout | null>(() => null));
 
+/** How many handouts are being opened. */
+export const openingsOf = cachedPerObject((_lab: Lab) => createStore(() => 0));
+
+/** A handout's first run opens before its remarks, and may be at its end, so the screen hides it until they are there. */
+export async function hidingRunIf<T>(lab: Lab, isHandout: boolean, open: () => Promise<T>): Promise<T> {
+  if (!isHandout) return open();
+  openingsOf(lab).setState((count) => count + 1);
+  try {
+    return await open();
+  } finally {
+    openingsOf(lab).setState((count) => count - 1);
+  }
+}
+
 /** The id of the handout's run that a scenario belongs to. Edits, settings and sizes all keep a run's `original`. */
 export const runIds = new WeakMap<Original, number>();
 
