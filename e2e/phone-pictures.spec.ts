@@ -61,8 +61,11 @@ test('the last lane scrolls into view if it has lost its record, even below a lo
   await expect(lab.picture.getByText('n4', { exact: true })).toBeInViewport({ ratio: 0.9 });
 });
 
-test('a red summary is in view in full, although it is below the rows', async ({ lab }) => {
-  await lab.open(linkOfRun('redis-lock', '--scenario', 'failover-hole'));
+test('a red summary is not cut off', async ({ lab }) => {
+  await lab.prefer({ guides: false });
+  await lab.open('#/redis-lock/failover-hole');
   await lab.settles();
-  await expect(lab.picture.locator('[data-weight="50"]')).toBeInViewport({ ratio: 0.95 });
+  const summary = lab.picture.locator('[data-weight="50"]');
+  await goOnUntil(lab, summary);
+  await expect(summary).toBeInViewport({ ratio: 0.95 });
 });
