@@ -46,10 +46,14 @@ function trueOptions(
   return found.length > 0 ? found : question.options.flatMap(({ comes }, i) => (comes === 'else' ? [i] : []));
 }
 
-test('the manual lists every lesson, in the order of the course', () => {
+test('the manual lists every lesson with its number and title, and the short course in bold', () => {
   const manual = readFileSync(new URL('../../../../docs/lessons.md', import.meta.url), 'utf8');
-  const table = manual.slice(manual.indexOf('| Part | Lessons |'), manual.indexOf('## Progress'));
-  expect([...table.matchAll(/`(.+?)`/g)].map(([, id]) => id)).toEqual(COURSE.map(({ id }) => id));
+  const table = manual.slice(manual.indexOf('| Part | Lessons |'), manual.indexOf('## Links'));
+  const expected = COURSE.map(({ id, number, core }) => {
+    const { title } = courseStrings.en.lessons[id];
+    return `${number}. ${core ? `**${title}**` : title} (\`${id}\`)`;
+  });
+  expect(table.match(/\d+\. .+?`\)/g)).toEqual(expected);
 });
 
 test('ten lessons make the short course', () => {
