@@ -92,6 +92,12 @@ describe('the right state', { tags: 'slow' }, () => {
       { scenario: 'pre-vote-standoff', until: 100 },
       { LogMatching: 'not-checked' },
     ],
+    [
+      'no event is left that could meet a deadline',
+      'two-phase',
+      { scenario: 'prepared-in-memory', until: 900 },
+      { AC5: 'violated' },
+    ],
     ['no ring has changed', 'ring', { scenario: 'clockwise-write', until: 1_000 }, { RingForward: 'not-checked' }],
   ])('%s', async (_name, subject, options, states) => {
     expect((await agreedStates(pluginOf(subject), options)).states).toMatchObject(states);

@@ -20,7 +20,8 @@ const scenario = run({}).trace.scenario as unknown as Scenario;
 const DEADLINE_MS = 8_200;
 
 test('a deadline expires once the run has passed it, and adds no event', () => {
-  const [early, late] = [run({ until: DEADLINE_MS }), run({ until: DEADLINE_MS + 1 })];
+  const runUntil = (until: number) => run({ plan: `${plan}\n50s crash n1`, until });
+  const [early, late] = [runUntil(DEADLINE_MS), runUntil(DEADLINE_MS + 1)];
   expect([early.ok, early.properties['AC5']]).toEqual([true, 'not-checked']);
   expect([late.ok, late.properties['AC5']]).toEqual([false, 'violated']);
   expect(late.propertyDetails['AC5']!.failure).toMatch(/^Nothing else happens before the deadline passes at 8,201 ms/);

@@ -2,6 +2,7 @@
 import { valueText } from '#app/site/exports/events.ts';
 import { idleLine } from '#kernel/idle-lines.ts';
 import { guardMemory } from '#base/memory-guard.ts';
+import { clockScheduler } from '#kernel/schedule.ts';
 import { runToEnd } from '#base/run-to-end.ts';
 import { items } from '#base/sequence.ts';
 import { checkHistory } from '#checks/consistency.ts';
@@ -63,7 +64,7 @@ export class RunRecord {
   /** The first event in which a full buffer dropped a message. */
   fullBuffer: Moment | null = null;
 
-  /** Deadlines can expire after the last event, up to `until`. A saved run has no such limit. */
+  /** Deadlines can expire after the last event, up to `until`. There is no such limit in a saved run, or if no event is left. */
   constructor(general: ProtocolPlugin, scenario: Scenario, until: Millis = Infinity) {
     const plugin = pluginFor(general, scenario);
     this.plugin = plugin;
@@ -161,7 +162,8 @@ export class RunRecord {
     const linearizable = verdictOn('linearizable');
     const isolation = runToEnd(checkingIsolation(plugin, checks.history, LANGUAGE));
     const verdicts = { linearizable, sequential: () => verdictOn('sequential'), isolation };
-    const results = resultsOf(this, checks, world, verdicts, this.until);
+    const until = clockScheduler(this.scenario)(world) === null ? Infinity : this.until;
+    const results = resultsOf(this, checks, world, verdicts, until);
     return {
       violated: violationsIn(results),
       results,
