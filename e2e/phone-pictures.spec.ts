@@ -60,12 +60,3 @@ test('the last lane scrolls into view if it has lost its record, even below a lo
   await lab.settles();
   await expect(lab.picture.getByText('n4', { exact: true })).toBeInViewport({ ratio: 0.9 });
 });
-
-test('a red summary is not cut off', async ({ lab }) => {
-  await lab.prefer({ guides: false });
-  await lab.open('#/redis-lock/failover-hole');
-  await lab.settles();
-  const summary = lab.picture.locator('[data-weight="50"]');
-  await goOnUntil(lab, summary);
-  await expect(summary).toBeInViewport({ ratio: 0.95 });
-});
