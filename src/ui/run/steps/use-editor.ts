@@ -5,11 +5,14 @@ import type { FieldError } from '#app/play/steps/edit.ts';
 import type { Row } from '#app/play/steps/rows.ts';
 import type { Branch } from '#app/run/branch.ts';
 import type { Step } from '#app/run/steps.ts';
+import { draftsOf } from '#app/screen/drafts.ts';
 import { digest } from '#app/share/codec.ts';
 import { canonical } from '#base/fingerprint.ts';
 import type { Millis } from '#model/protocol.ts';
 import { useKeptState } from '#ui/shared/use-kept-state.ts';
 import { useLab, useLabState } from '#ui/shared/use-lab.ts';
+
+const DRAFT = 'step form';
 
 /** The index of a row, or the place for a new step. */
 type Place = number | 'new';
@@ -43,7 +46,7 @@ export function useEditor(list: RefObject<HTMLElement | null>, rows: readonly Ro
     () => digest(canonical([branch.scenario.protocol, rows.map(({ step }) => step.choices)])),
     [branch, rows],
   );
-  const [form, setForm] = useKeptState<OpenForm | null>('step form', null);
+  const [form, setForm] = useKeptState<OpenForm | null>(DRAFT, null);
   const [replacing, setReplacing] = useState<Branch | null>(null);
   const place = form?.steps === listed ? form.place : null;
   const isBusy = replacing === branch;
@@ -76,7 +79,8 @@ export function useEditor(list: RefObject<HTMLElement | null>, rows: readonly Ro
       void changeSteps(lab, steps, time).finally(() => {
         // Undo must not bring the form back with the old run.
         setReplacing((latest) => (latest === branch ? null : latest));
-        setForm(null);
+        // The user may have opened another form by now.
+        if (draftsOf(lab).get(DRAFT) === form) setForm(null);
       });
     },
   };
