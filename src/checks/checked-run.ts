@@ -63,7 +63,8 @@ export function appendChecked(run: CheckedRun, moment: Moment): boolean {
   run.writes.push(writes);
   monitors.push(monitor);
   promises.push(promise);
-  return checkState.violated.length > checkStates[last]!.violated.length || promise !== promises[last];
+  const { violated, threw } = checkStates[last]!;
+  return checkState.violated.length > violated.length || checkState.threw !== threw || promise !== promises[last];
 }
 
 /** Whether linearizability was guaranteed when this operation returned. */

@@ -4,7 +4,7 @@
  */
 import { at } from '#base/sequence.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
-import type { Millis, OpId } from '#model/protocol.ts';
+import type { OpId } from '#model/protocol.ts';
 import type { Spec } from '#model/spec.ts';
 import type { Scenario } from '#model/trace.ts';
 import type { Moment, World } from '#model/world.ts';
@@ -54,18 +54,18 @@ export function checkEvent({ plugin, scenario }: Subject, before: RunChecks, mom
 }
 
 /**
- * The state of every property in `world`. `verdicts` is null if the run has not kept its whole history. Deadlines can expire
- * up to the time `until` without a further event.
+ * The state of every property in `world`. `verdicts` is null if the run has not kept its whole history. At the end of a run,
+ * a deadline also counts as missed if it passes before the next event could happen.
  */
 export function resultsOf(
   subject: Subject,
   checks: RunChecks,
   world: World,
   verdicts: HistoryVerdicts | null,
-  until: Millis = world.now,
+  { isEnd } = { isEnd: false },
 ): readonly PropertyResult[] {
   const { plugin, scenario } = subject;
-  const checkState = checkSilence(plugin, scenario, checks.checkState, world, until);
+  const checkState = isEnd ? checkSilence(plugin, scenario, checks.checkState, world) : checks.checkState;
   const { linearizable = 'unknown', sequential = () => 'unknown' as const, isolation = null } = verdicts ?? {};
   const guarantee = plugin.guarantee(scenario);
   // A linearizable history is sequentially consistent.

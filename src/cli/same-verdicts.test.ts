@@ -1,7 +1,7 @@
 /** Playing a run, opening its link, `run`, `replay` and the library give every property the same state. */
 import { describe, expect, test } from 'vitest';
 import { resultsAt } from '#app/narration/verdicts/outcome-at.ts';
-import type { Branch } from '#app/run/branch.ts';
+import { restingStatus, violatesAt, type Branch } from '#app/run/branch.ts';
 import { replayInSlices } from '#app/run/replay-in-slices.ts';
 import { hashOfText } from '#base/prng.ts';
 import { playRun, replayRun, savedRun, scenarioOf } from '#library/run.ts';
@@ -76,6 +76,7 @@ function throwingAt(plugin: ProtocolPlugin, isHit: (input: Input<unknown>) => bo
 
 describe('the right state', { tags: 'slow' }, () => {
   const put = '500ms request c1 put x 1';
+  const inDoubt = printPlan(scenarioOf(pluginOf('two-phase'), { scenario: 'prepared-in-memory' }).scenario.plan);
 
   test.each<readonly [name: string, subject: string, options: Case, states: States]>([
     ['no operation has returned', 'raft', { plan: put, until: 500 }, { linearizability: 'not-checked' }],
@@ -98,6 +99,12 @@ describe('the right state', { tags: 'slow' }, () => {
       { scenario: 'prepared-in-memory', until: 900 },
       { AC5: 'violated' },
     ],
+    [
+      'a deadline passes before the next event',
+      'two-phase',
+      { scenario: 'prepared-in-memory', plan: `${inDoubt}; 50s crash n1`, until: 900 },
+      { AC5: 'violated' },
+    ],
     ['no ring has changed', 'ring', { scenario: 'clockwise-write', until: 1_000 }, { RingForward: 'not-checked' }],
   ])('%s', async (_name, subject, options, states) => {
     expect((await agreedStates(pluginOf(subject), options)).states).toMatchObject(states);
@@ -107,6 +114,17 @@ describe('the right state', { tags: 'slow' }, () => {
     const plugin = throwingAt(pluginOf('raft'), (input) => JSON.stringify(input).includes('"ClientRequest"'));
     const plan = '500ms request c1>n1 put x 1; 550ms crash c1; 600ms restart n1';
     expect((await agreedStates(plugin, { plan, until: 1_000 })).states).toMatchObject({ 'no-error': 'violated' });
+  });
+
+  test('an exception stops playback like any other violation', async () => {
+    const plugin = throwingAt(pluginOf('raft'), (input) => JSON.stringify(input).includes('"ClientRequest"'));
+    const lab = await idleLab(plugin, scenarioOf(plugin, { plan: '500ms request c1>n1 put x 1' }).scenario);
+    const { branch } = lab.run.store.getState();
+    while (branch.moments.at(-1)!.world.nodes['n1']!.error === null) await lab.run.step();
+    lab.dispose();
+    const last = branch.moments.length - 1;
+    expect([violatesAt(branch, last - 1, null), violatesAt(branch, last, null)]).toEqual([false, true]);
+    expect(restingStatus(branch, last)).toBe('violated');
   });
 });
 

@@ -19,13 +19,13 @@ const run = (options: RunOptions) => playRun(twoPhase, { off: ['inquire'], plan,
 const scenario = run({}).trace.scenario as unknown as Scenario;
 const DEADLINE_MS = 8_200;
 
-test('a deadline expires once the run has passed it, and adds no event', () => {
-  const runUntil = (until: number) => run({ plan: `${plan}\n50s crash n1`, until });
-  const [early, late] = [runUntil(DEADLINE_MS), runUntil(DEADLINE_MS + 1)];
+test('a deadline expires if the next event comes after it, and adds no event', () => {
+  const runWithCrash = (at: number) => run({ plan: `${plan}\n${at}ms crash n1`, until: 5_000 });
+  const [early, late] = [runWithCrash(DEADLINE_MS), runWithCrash(DEADLINE_MS + 1)];
   expect([early.ok, early.properties['AC5']]).toEqual([true, 'not-checked']);
   expect([late.ok, late.properties['AC5']]).toEqual([false, 'violated']);
   expect(late.propertyDetails['AC5']!.failure).toMatch(/^Nothing else happens before the deadline passes at 8,201 ms/);
-  expect(late.trace).toEqual(early.trace);
+  expect(late.trace.length).toBe(early.trace.length);
 });
 
 test('the property holds once the participants have decided', () => {

@@ -101,7 +101,6 @@ export class OpenRun {
   /** Completes the record. It must come after `findEnd`, and `until` must not be before the usual end. */
   recordUntil(until: Millis): RunRecord {
     const record = this.record!;
-    record.until = until;
     record.addAll(this.beyondUsualEnd(clockSchedulerUntil(this.scenario, until)));
     return record;
   }

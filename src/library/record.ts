@@ -2,7 +2,6 @@
 import { valueText } from '#app/site/exports/events.ts';
 import { idleLine } from '#kernel/idle-lines.ts';
 import { guardMemory } from '#base/memory-guard.ts';
-import { clockScheduler } from '#kernel/schedule.ts';
 import { runToEnd } from '#base/run-to-end.ts';
 import { items } from '#base/sequence.ts';
 import { checkHistory } from '#checks/consistency.ts';
@@ -45,8 +44,6 @@ const CONFIGURATIONS = { linearizable: 100_000, sequential: 4_000 };
 export class RunRecord {
   readonly plugin: ProtocolPlugin;
   readonly scenario: Scenario;
-  /** May be changed until the verdicts are asked for. */
-  until: Millis;
   private checks: RunChecks;
   private costs: Costs = NO_COSTS;
   private readonly idle: RunResult['withoutEffect'][number][] = [];
@@ -64,12 +61,10 @@ export class RunRecord {
   /** The first event in which a full buffer dropped a message. */
   fullBuffer: Moment | null = null;
 
-  /** Deadlines can expire after the last event, up to `until`. There is no such limit in a saved run, or if no event is left. */
-  constructor(general: ProtocolPlugin, scenario: Scenario, until: Millis = Infinity) {
+  constructor(general: ProtocolPlugin, scenario: Scenario) {
     const plugin = pluginFor(general, scenario);
     this.plugin = plugin;
     this.scenario = scenario;
-    this.until = until;
     this.checks = initialChecks({ plugin, scenario });
     this.timeoutLog = new TimeoutLog(plugin.protocol, scenario);
   }
@@ -162,8 +157,7 @@ export class RunRecord {
     const linearizable = verdictOn('linearizable');
     const isolation = runToEnd(checkingIsolation(plugin, checks.history, LANGUAGE));
     const verdicts = { linearizable, sequential: () => verdictOn('sequential'), isolation };
-    const until = clockScheduler(this.scenario)(world) === null ? Infinity : this.until;
-    const results = resultsOf(this, checks, world, verdicts, until);
+    const results = resultsOf(this, checks, world, verdicts, { isEnd: true });
     return {
       violated: violationsIn(results),
       results,

@@ -106,7 +106,8 @@ export function guaranteeOf({ plugin, scenario }: Pick<Branch, 'plugin' | 'scena
 
 /** True if a property or the consistency guarantee is violated at this moment. */
 export function violatedAt(branch: Branch, seq: number): boolean {
-  return branch.checkStates[seq]!.violated.length > 0 || branch.promises[seq] !== null;
+  const { violated, threw } = branch.checkStates[seq]!;
+  return violated.length > 0 || threw !== null || branch.promises[seq] !== null;
 }
 
 /** True if a violation first appears at this moment. If `property` is given, only that one counts. */
@@ -123,7 +124,8 @@ export function firstViolation(branch: Branch, after: number, upTo: number): num
   const { checkStates, promises } = branch;
   const property = checkStates[upTo]!.violated[checkStates[after]!.violated.length]?.seq ?? Infinity;
   const promise = promises[after] === null ? (promises[upTo] ?? Infinity) : Infinity;
-  const first = Math.min(property, promise);
+  const exception = checkStates[after]!.threw === null ? (checkStates[upTo]!.threw?.seq ?? Infinity) : Infinity;
+  const first = Math.min(property, promise, exception);
   return first === Infinity ? null : first;
 }
 

@@ -1,5 +1,5 @@
 /** The state of every property, and the outcome, at one event of a branch. */
-import { upcoming, type Branch } from '#app/run/branch.ts';
+import type { Branch } from '#app/run/branch.ts';
 import { MOST_OPERATIONS } from '#app/run/checkers/guarantee.ts';
 import { checksAt } from '#checks/checked-run.ts';
 import { PROMISES } from '#checks/properties.ts';
@@ -21,8 +21,8 @@ export function resultsAt(branch: Branch, seq: number): readonly PropertyResult[
   const { moments, origin } = branch;
   const { world } = moments[seq]!;
   const verdicts = { linearizable: linearizabilityAt(branch, seq), sequential: () => sequentialityAt(branch, seq) };
-  const until = seq === moments.length - 1 && upcoming(branch) === null ? Infinity : world.now;
-  return resultsOf(branch, checksAt(branch, seq), world, origin === undefined ? verdicts : null, until);
+  const isEnd = seq === moments.length - 1;
+  return resultsOf(branch, checksAt(branch, seq), world, origin === undefined ? verdicts : null, { isEnd });
 }
 
 function linearizabilityAt({ plugin, monitors }: Branch, seq: number): HistoryResult {

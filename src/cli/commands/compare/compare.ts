@@ -91,7 +91,7 @@ async function computeBoth(context: Context, branches: Pair<Branch>, wanted: Mil
 /** Uses the same verdicts as `run`, which checks the whole history directly. The page does that in a worker. */
 function check(position: Position, until: Millis, title: string): { run: ComparedRun; summary: Summary } {
   const { plugin, scenario, moments } = position.branch;
-  const record = new RunRecord(plugin, scenario, until);
+  const record = new RunRecord(plugin, scenario);
   for (const moment of moments.slice(0, position.cursor + 1)) record.add(moment);
   const { violated, linearizable, lostWrites, results, states } = record.verdicts();
   const summary = {
