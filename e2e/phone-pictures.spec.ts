@@ -60,3 +60,10 @@ test('the last lane scrolls into view if it has lost its record, even below a lo
   await lab.settles();
   await expect(lab.picture.getByText('n4', { exact: true })).toBeInViewport({ ratio: 0.9 });
 });
+
+test('a red summary is not cut off below the task of a guide', async ({ lab, page }) => {
+  await lab.open('#/redis-lock/failover-hole');
+  await lab.settles();
+  await goOnUntil(lab, page.getByRole('button', { name: 'Deliver the copy' }));
+  await expect(lab.picture.locator('p[data-mood=bad]')).toBeInViewport({ ratio: 0.95 });
+});
