@@ -50,11 +50,17 @@ export function useDraft(context: StartContext) {
       if (place! < before! || hasLeft) controllerOf(lab).editStart(null);
     });
   }, [lab]);
+  const keep = (draft: readonly Row[] | null): void =>
+    draftsOf(lab).set(nameOfDraft({ ...context, scenario: opened.current.at(-1)! }), draft);
+  const edit = (next: readonly Row[]): void => {
+    setRows(next);
+    keep(next);
+  };
   /** Returns false if the rows have a problem. */
   const apply = (next: readonly Row[]): boolean => {
     setRows(next);
     const { scenario, problem } = readRows(context, next);
-    draftsOf(lab).set(nameOfDraft({ ...context, scenario: opened.current.at(-1)! }), problem === null ? null : next);
+    keep(problem === null ? null : next);
     if (problem !== null) return false;
     if (keyOf(scenario) !== keyOf(readRows(context, applied).scenario)) {
       opened.current.push(scenario);
@@ -70,7 +76,7 @@ export function useDraft(context: StartContext) {
     assumed: result.assumed,
     rows,
     applied,
-    setRows,
+    setRows: edit,
     apply,
     close,
   };
