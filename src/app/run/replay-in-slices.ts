@@ -34,9 +34,9 @@ export async function replayInSlices(
     if (next.value.world.now > until) {
       return { branch: { ...branch, script: [...shared.trace.script] }, loadError: null };
     }
-    // Properties compare successive worlds by identity, so the branch must begin with the replay's own first world.
-    if (next.value.choice === null) branch.moments[0] = next.value;
-    else extend(branch, next.value);
+    if (next.value.choice !== null) extend(branch, next.value);
+    // Properties compare successive worlds by identity, so a new branch must begin with the replay's own first world.
+    else if (beginning === undefined) branch.moments[0] = next.value;
     if (needsCheck(branch)) await checkGuarantee(branch);
     const { seq } = next.value.world;
     if (seq < length && storesTooMuch([branch])) {

@@ -83,6 +83,8 @@ test('a reload keeps all branches and their names, and so does Undo after it', {
   const { branchId, branches, problem } = again.store.getState();
   expect([branchId, problem]).toEqual([2, null]);
   expect(branches[0]!.moments[40]).toBe(branches[1]!.moments[40]);
+  expect(branches.map(({ moments }) => moments[0]!.world.seq)).toEqual([0, 0, 0]);
+  expect(new Set(branches.map(({ moments }) => moments[0])).size).toBe(1);
   again.undo();
   await settled(again);
   expect(branchesOf(again)).toEqual(BRANCHES.with(1, [2, 'crash n1', { branch: 1, seq: 40 }, 41]));
