@@ -1,11 +1,15 @@
 /** The servers of a pasted nginx or HAProxy file. They stay out of the address bar, which browsers record and sync. */
 import type { Scenario } from '#model/trace.ts';
 
-const pools = new Set<unknown>();
+const names = new Set<string>();
 
-/** A pool is recognised by the setting that holds its servers' names, which in nginx are their addresses. */
-export function markPrivate({ serverOptions }: Scenario['config']): void {
-  if (String(serverOptions).includes('name=')) pools.add(serverOptions);
+/** A pool is recognised by its servers' names, which in nginx are their addresses. Its other options may be edited. */
+function namesIn({ serverOptions }: Scenario['config']): readonly string[] {
+  return String(serverOptions).match(/\bname=[^\s,;]+/g) ?? [];
 }
 
-export const isPrivate = ({ serverOptions }: Scenario['config']): boolean => pools.has(serverOptions);
+export function markPrivate(config: Scenario['config']): void {
+  for (const name of namesIn(config)) names.add(name);
+}
+
+export const isPrivate = (config: Scenario['config']): boolean => namesIn(config).some((name) => names.has(name));

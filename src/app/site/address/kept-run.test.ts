@@ -1,14 +1,18 @@
 /** What a reload, Back and another link do to a run's branches and to the latest action. */
 import { expect, onTestFinished, test, vi } from 'vitest';
 import type { Lab } from '#app/lab.ts';
+import { changeRun } from '#app/play/compare/change-run.ts';
+import { isPrivate, markPrivate } from '#app/run/private-settings.ts';
 import { draftsOf } from '#app/screen/drafts.ts';
 import { signature } from '#app/share/signature.ts';
 import { parse, print } from '#model/text.ts';
+import balancer from '#protocols/balancer/index.ts';
 import { eventually } from '#testing/vitest/eventually.ts';
 import { idleLab, settled } from '#testing/app/idle-lab.ts';
 import { linkTo } from '#testing/app/run-links.ts';
 import { labInFakePage, SOURCES } from '#testing/saved-runs/page.ts';
 import { linkTo as linkToScreen } from './address.ts';
+import { earlierRunOf } from './earlier-runs.ts';
 import { openFirstRun } from './first-run.ts';
 import { completeChange } from './pace.ts';
 import { syncAddress } from './sync-address.ts';
@@ -126,3 +130,33 @@ test('a link is ready before the event loop turns, as copying on plain HTTP requ
   const link = await Promise.race([nextTask(), linkToScreen(lab)]);
   expect(link?.fragment).toMatch(/^s=\d+\.[\w-]+&t=60&/);
 });
+
+/** Shows a balancer with a server from a pasted file, and changes its options. */
+async function editPastedServer(serverOptions: string): Promise<{ readonly hash: string; readonly lab: Lab }> {
+  const { lab } = await openTab();
+  const { hash } = location;
+  const preset = balancer.scenarios[0]!.scenario;
+  const scenario = { ...preset, config: { ...preset.config, serverOptions: 's1 name=billing.internal:8080' } };
+  markPrivate(scenario.config);
+  const trace = { version: 1, scenario, script: [], length: 5 } as const;
+  await lab.run.openShared(balancer, { trace, position: 5, checksum: null }, null);
+  await changeRun(lab, ({ config }) => ({ config: { ...config, serverOptions } }));
+  expect(lab.store.getState().branch.scenario.config['serverOptions']).toBe(serverOptions);
+  return { hash, lab };
+}
+
+test('the servers of a pasted file stay out of the address when their options change', { tags: 'slow' }, async () => {
+  const { hash, lab } = await editPastedServer('s1 name=billing.internal:8080 backup');
+  expect(isPrivate(lab.store.getState().branch.scenario.config)).toBe(true);
+  expect(location.hash).toBe(hash);
+});
+
+test(
+  'Undo after a reload cannot return to an address with the servers of a pasted file',
+  { tags: 'slow' },
+  async () => {
+    const { hash, lab } = await editPastedServer('s1 name=renamed');
+    await eventually(() => expect(location.hash).not.toBe(hash));
+    expect(earlierRunOf(lab)).toBeUndefined();
+  },
+);
