@@ -62,7 +62,8 @@ async function agreedStates(plugin: ProtocolPlugin, options: Case): Promise<{ st
   expect(library.properties, 'run()').toEqual(states);
   expect(replayRun(saved).properties, 'replay()').toEqual(states);
   const code = Object.values(states).includes('violated') ? 1 : 0;
-  expect([run.code, replay.code, Number(!library.ok)], 'the exit codes').toEqual([code, code, code]);
+  const trace = await commandLine(['trace', link], { plugins: sources });
+  expect([run.code, replay.code, trace.code, Number(!library.ok)], 'the exit codes').toEqual([code, code, code, code]);
   const hasThrown = played.moments.some(({ world }) => Object.values(world.nodes).some(({ error }) => error !== null));
   return { states, hasThrown };
 }

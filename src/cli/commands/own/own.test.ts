@@ -214,7 +214,7 @@ test.each(['text', 'ndjson', 'mermaid', 'svg', 'shiviz', 'itf', 'edn'])(
     const { lab } = shell();
     await lab('run store.ts --scenario stale-read --save run.json');
     const { code, out, err } = await lab(`trace run.json --format ${format}`);
-    expect([code, out.length > 0, (out + err).includes('marker')], err).toEqual([0, true, false]);
+    expect([code, out.length > 0, (out + err).includes('marker')], err).toEqual([1, true, false]);
   },
 );
 
@@ -222,7 +222,7 @@ test.each([
   ['run store.ts --plan plan.txt --json', 0],
   ['run store.ts --scenario stale-read --rounds --json', 1],
   ['replay run.json --json', 1],
-  ['trace run.json --json', 0],
+  ['trace run.json --json', 1],
   ['compare store.ts --plan plan.txt --b-off one-copy --json', 1],
   ['compare raft store.ts --servers 3 --until 500ms --json', 0],
   ['fuzz store.ts --seeds 3 --workers 1 --json', 0],
