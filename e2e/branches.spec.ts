@@ -12,7 +12,7 @@ test('the original branch is kept, and can be reopened and compared', async ({ l
   await expect(branches).toHaveText('2/2');
 
   await branches.click();
-  await expect(page.getByRole('menuitemradio')).toHaveText([/1\. original run/, new RegExp(`2\\. crash ${leader}`)]);
+  await expect(page.getByRole('menuitemradio')).toHaveText([/1\. original run/, new RegExp(`2\\. Crash ${leader}`)]);
   await page.getByRole('menuitemradio', { name: /1\./ }).click();
   await lab.rests(200);
   await expect(lab.node(leader)).toHaveAccessibleName(/leader/);
@@ -36,6 +36,8 @@ test('a branch can be renamed', async ({ lab, page }) => {
   await page.getByRole('button', { name: 'Branches' }).click();
   await page.getByRole('menuitem', { name: /Rename/ }).click();
   const field = page.getByRole('dialog').getByRole('textbox', { name: 'Branch 2' });
+  await expect(field).toBeFocused();
+  await expect(field).toHaveValue('Pause n2');
   await field.fill('a long pause');
   await page.getByRole('dialog').getByRole('button', { name: 'Close' }).click();
   const shown = (name: string) => page.getByRole('menuitemradio', { name: `2. ${name}` });

@@ -3,15 +3,16 @@ import { GitBranch } from 'lucide-react';
 import { commandOf, isOffered } from '#ui/root/commands/commands.ts';
 import { CommandItem } from '#ui/root/header/CommandItem.tsx';
 import { shellStrings } from '#ui/root/strings/en.ts';
-import { commonStrings } from '#ui/shared/strings/en.ts';
+import { lazyPart, LazyPart } from '#ui/shared/loading/lazy.tsx';
 import controls from '#ui/shared/theme/controls.module.css';
 import { MenuButton } from '#ui/shared/menus/MenuButton.tsx';
 import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
 
+const BranchLabel = lazyPart(async () => (await import('./BranchLabel.tsx')).BranchLabel);
+
 export function BranchMenu() {
   const lab = useLab();
   const strings = useStrings(shellStrings);
-  const common = useStrings(commonStrings);
   const { branches, branchId } = useLabState(({ branches, branchId }) => ({ branches, branchId }));
   const compares = useLabState((state) => isOffered(commandOf('compare'), state));
   if (branches.length < 2) return null;
@@ -24,10 +25,12 @@ export function BranchMenu() {
       popup={(Menu) => (
         <Menu.StandardPopup align="end">
           <Menu.RadioGroup value={branchId} onValueChange={(id: number) => lab.openBranch(id)}>
-            {branches.map(({ id, name }) => (
-              <Menu.RadioItem key={id} value={id} className={controls.item} closeOnClick>
-                <span>{id === branchId ? '●' : '○'}</span>
-                {common.branch(id, name === '' ? common.firstBranch : name)}
+            {branches.map((branch) => (
+              <Menu.RadioItem key={branch.id} value={branch.id} className={controls.item} closeOnClick>
+                <span>{branch.id === branchId ? '●' : '○'}</span>
+                <LazyPart fallback={branch.id}>
+                  <BranchLabel branch={branch} />
+                </LazyPart>
               </Menu.RadioItem>
             ))}
           </Menu.RadioGroup>

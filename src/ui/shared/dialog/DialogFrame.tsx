@@ -57,9 +57,11 @@ export function DialogFrame({
           ref={popup}
           className={`${styles.popup} ${wide ? styles.wide : ''}`}
           initialFocus={() =>
+            popup.current?.querySelector<HTMLElement>('[data-first]') ??
             popup.current?.querySelector<HTMLElement>(
-              '[data-first], form input:not([type=radio]:not(:checked)), form select, form textarea',
-            ) ?? popup.current
+              'form input:not([type=radio]:not(:checked)), form select, form textarea',
+            ) ??
+            popup.current
           }
         >
           <div className={styles.head}>
