@@ -8,7 +8,7 @@ const resultText = (result: Plain = null): string =>
   result === null ? '空值' : `“${typeof result === 'string' ? result : JSON.stringify(result)}”`;
 
 export const table = translate<typeof appStrings>('app', {
-  continued: '回到故事',
+  continued: '回到原场景',
   reset: { type: '连接断开', label: '连接断开' },
   clientMessages: {
     ClientRequest: '请求',

@@ -43,7 +43,7 @@ export const table = translate<typeof stageStrings>('stage', {
       ack: (count) => zh`${count} 个确认`,
       reply: (count) => zh`${count} 个响应`,
     },
-    syncing: (count) => zh`${count} 个落盘中`,
+    syncing: (count) => zh`${count} 个正在落盘`,
     amongOld: (have) => `${have}（旧）`,
     amongNew: (have) => `${have}（新）`,
     needed: (count) => zh`需要 ${count}`,
