@@ -134,6 +134,7 @@ test('the address of a page that the manual no longer has opens the search for i
   const field = page.getByRole('combobox', { name: 'Search' });
   await page.goto('./#/docs/store-checks');
   await expect(field).toHaveValue('store checks');
+  await expect(page.getByRole('dialog')).toContainText('The manual has no page at this address.');
   await expect(page.getByRole('listbox')).toHaveAttribute('aria-busy', 'false', { timeout: 30_000 });
   await expect(page.locator('[data-result-id]:not([data-result-id^="docs:"])')).toHaveCount(0);
   await page.getByRole('option').first().click();

@@ -123,6 +123,7 @@ function Content({ choose }: { readonly choose: (entry: Entry) => void }) {
         />
         <Dialog.Close className={controls.button}>{strings.close}</Dialog.Close>
       </div>
+      {query === manualQuery && <p className={styles.reason}>{strings.missingPage}</p>}
       {problem !== null && (
         <p className={styles.problem} role="status">
           {problem}

@@ -29,6 +29,7 @@ const en = {
   close: 'Close',
   keys: '↑ ↓ to select · Enter to open · Esc to close',
   empty: 'No results. Try a topic such as “split brain”, or a system such as “ZooKeeper”.',
+  missingPage: 'The manual has no page at this address. Its text may have moved.',
   loading: 'Loading more results…',
   failed: 'Some results could not be loaded.',
   retry: 'Try again',

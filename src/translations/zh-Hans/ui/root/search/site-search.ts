@@ -11,6 +11,7 @@ export const table = translate<typeof searchStrings>('siteSearch', {
   close: '关闭',
   keys: '↑ ↓ 选择 · Enter 打开 · Esc 关闭',
   empty: '没有结果。试试搜索“脑裂”这样的话题，或“ZooKeeper”这样的系统。',
+  missingPage: '手册中没有这个地址的页面，内容可能已移到别处。',
   loading: '正在加载更多结果…',
   failed: '部分结果加载失败。',
   retry: '重试',
