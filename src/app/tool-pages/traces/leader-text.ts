@@ -32,6 +32,8 @@ export interface ToldLeadership {
 
 export const DAY_MS = 86_400_000;
 const QUOTED_LENGTH = 120;
+/** A leader that lasts less than etcd's default heartbeat interval does not end an outage. */
+const BRIEF_LEADER_MS = 100;
 
 /** A position on the time axis as `2024-05-01 12:00:00.000`. */
 export function formatInstant({ originMs }: LogClock, at: number): string {
@@ -184,13 +186,29 @@ function tellServerGap(context: Context, gap: ServerGap): string {
   return joinSentences([text, strings.silence(server, tellDuration(context, { event: lastLine, to: event }))]);
 }
 
+/** Joins the gaps on both sides of a short-lived leader. `ledMs` is the time for which such leaders led. */
+function joinGaps(clock: LogClock, gaps: readonly LeaderGap[]): readonly (LeaderGap & { readonly ledMs?: number })[] {
+  const joined: (LeaderGap & { ledMs?: number })[] = [];
+  for (const gap of gaps) {
+    const last = joined.at(-1);
+    const tenure = last?.to == null || last.isMinimum ? null : { event: last.to, to: gap.event };
+    const ms = tenure === null || isCoarse(clock, tenure) ? Infinity : measureSpan(clock, tenure);
+    if (last === undefined || ms >= Math.min(BRIEF_LEADER_MS, measureSpan(clock, last))) joined.push({ ...gap });
+    else Object.assign(last, { to: gap.to, isMinimum: gap.isMinimum, ledMs: (last.ledMs ?? 0) + ms });
+  }
+  return joined;
+}
+
 function tellFindings(context: Context): readonly string[] {
   const { strings, execution, leadership } = context;
   const { statements } = leadership;
   const lengthOf = (span: Span | undefined): number => (span === undefined ? -1 : measureSpan(execution.clock!, span));
   const longestOf = <T extends Span>(spans: readonly T[]): T | undefined =>
     spans.toSorted((a, b) => lengthOf(b) - lengthOf(a))[0];
-  const gaps = statements.filter((one) => one.kind === 'gap');
+  const gaps = joinGaps(
+    execution.clock!,
+    statements.filter((one) => one.kind === 'gap'),
+  );
   const longest = longestOf(gaps);
   const widest = longestOf(gaps.map((gap) => ({ gap, ...(widestSpan(gap) ?? gap) })));
   const serverGaps = statements.filter((one) => one.kind === 'server-gap');
@@ -208,8 +226,11 @@ function tellFindings(context: Context): readonly string[] {
     const isBounded = widest!.gap === longest && gaps.every((gap) => widestSpan(gap) !== null);
     if (isBounded || least !== null || most === null)
       sentences.push(strings.longest(strings.range(least, isBounded ? most : null), longest.to === null));
+    if (longest.ledMs !== undefined)
+      sentences.push(strings.briefLeader(formatEventTime(execution, longest.event), formatDuration(longest.ledMs)));
+    const isSeparate = widest!.gap !== longest && least !== null;
     if (!isBounded && most !== least)
-      sentences.push(strings.widest(formatEventTime(execution, widest!.gap.event), most!));
+      sentences.push(strings.widest(formatEventTime(execution, widest!.gap.event), most!, isSeparate));
   }
   const isUnmeasured = serverGaps.every((gap) => gap.isMinimum && tellMinimum(context, gap) === null);
   if (longest === undefined && serverGaps.length > 1 && isUnmeasured)

@@ -113,7 +113,7 @@ describe('the reason why a role ended', () => {
   test('handovers are distinguished from a crash', () => {
     expect(tell(loadLogs('etcd-3.6.6-transfers'))).toMatchInlineSnapshot(`
       [
-        "The logs show 4 elections. The longest period without a known leader lasted 34 ms or more. The gap noticed at 11:01:18.545 may have lasted up to 2.4 s.",
+        "The logs show 4 elections. The longest period without a known leader lasted 34 ms or more. A separate gap, noticed at 11:01:18.545, may have lasted up to 2.4 s.",
         "No leader is known for 34 ms or more: n2 entered an election.",
         "n2 became leader in term 2.",
         "No leader is known for 5 ms or more: n2 began a planned handover.",

@@ -17,11 +17,11 @@ function tell(input: TraceInput) {
 const etcd = loadLogs('etcd-3.4.23-lost-quorum');
 const zookeeper = loadLogs('zookeeper-3.8.0-votes');
 
-test('the longest gap does not get the upper limit of another one', () => {
+test('a leader of 5 ms does not split the longest outage', () => {
   const { headline, texts } = tell(etcd);
   expect(texts).toContainEqual(expect.stringContaining('7.5 s or more: n2 stepped down'));
   expect(headline).toBe(
-    'The logs show 6 elections. The longest period without a known leader lasted 7.5 s or more. The gap noticed at 11:38:55.477 may have lasted up to 8.9 s.',
+    'The logs show 6 elections. The longest period without a known leader lasted 10.4 s or more. That gap was noticed at 11:39:29.319, and includes 5 ms with a short-lived leader.',
   );
 });
 
@@ -39,6 +39,9 @@ test('the longest gap has an upper limit only if every gap has one', () => {
     }));
   expect(tell(between('11:38:46.540', '11:38:59')).headline).toMatch(/lasted between 10 ms and 8\.\d s\.$/);
   expect(tell(between('11:38:46.540', '11:39:20')).headline).toMatch(/lasted 10 ms or more\. The gap noticed at /);
+  expect(tell(between('11:38:46.540', '11:39:36.838')).headline).toMatch(
+    /lasted 7\.5 s or more\. A separate gap, noticed at 11:38:55\.477, may have lasted up to 8\.\d s\.$/,
+  );
 });
 
 test('a ZooKeeper follower’s votes show every election and its winner', () => {

@@ -244,7 +244,7 @@ describe('etcd 3.4.16, whose leader was killed and paused, before two and then a
   test('the ranges include the measured times without a write: 2.2 s, 1.9 s, 9.4 s and 41.9 s', () => {
     expect(tell(files).filter((text) => !text.includes('became'))).toMatchInlineSnapshot(`
       [
-        "The logs show 6 elections. The longest period without a known leader lasted 7.1 s or more. The gap noticed at 05:18:13.123 may have lasted up to 46.2 s.",
+        "The logs show 6 elections. The longest period without a known leader lasted 7.1 s or more. A separate gap, noticed at 05:18:13.123, may have lasted up to 46.2 s.",
         "No leader is known for 78 ms or more: n3 entered an election.",
         "No leader is known for between 121 ms and 4.3 s: n2 entered an election. n3 had logged nothing for 4.2 s.",
         "No leader is known for between 12 ms and 6.4 s: n3 entered an election. n2 had logged nothing for 6.3 s.",

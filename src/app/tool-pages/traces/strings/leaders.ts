@@ -31,7 +31,10 @@ const en = {
   noElection: 'The logs show a leader, but not its election.',
   longest: (range: string, isOpen: boolean) =>
     `The longest period without a known leader lasted ${range}${isOpen ? ', until the logs end' : ''}.`,
-  widest: (time: string, most: string) => `The gap noticed at ${time} may have lasted up to ${most}.`,
+  briefLeader: (time: string, duration: string) =>
+    `That gap was noticed at ${time}, and includes ${duration} with a short-lived leader.`,
+  widest: (time: string, most: string, isSeparate: boolean) =>
+    `${isSeparate ? `A separate gap, noticed at ${time},` : `The gap noticed at ${time}`} may have lasted up to ${most}.`,
   earlierLeader: (leader: string, term: string | null) =>
     `${leader} had been leader${term === null ? '' : ` in ${term}`}.`,
   elected: (leader: string, term: string | null) => `${leader} became leader${term === null ? '' : ` in ${term}`}.`,

@@ -26,7 +26,9 @@ export const table = translate<typeof leaderStrings>('logLeaders', {
   elections: (count, isMinimum) => zh`日志中${isMinimum ? '至少' : ''}有 ${count} 次成功的选举。`,
   noElection: '日志中有 Leader，但没有它当选的记录。',
   longest: (range, isOpen) => zh`没有已知 Leader 的最长时段持续 ${range}${isOpen ? '，直到日志结束' : ''}。`,
-  widest: (time, most) => zh`${time} 发现的无 Leader 时段最长可能持续了 ${most}。`,
+  briefLeader: (time, duration) => zh`该时段发现于 ${time}，其间曾短暂出现 Leader，共 ${duration}。`,
+  widest: (time, most, isSeparate) =>
+    zh`${time} 发现的${isSeparate ? '另一个' : ''}无 Leader 时段最长可能持续了 ${most}。`,
   earlierLeader: (leader, term) => zh`此前的 Leader 是 ${leader}${term === null ? '' : `（${term}）`}。`,
   elected: (leader, term) => zh`${leader} 当选 Leader${term === null ? '' : `（${term}）`}。`,
   noQuorum: (leader) => zh`${leader} 当选，但日志中没有多数派与它完成同步的记录。`,
