@@ -187,6 +187,26 @@ test.describe('on a phone', () => {
     await view(page).getByTitle('n3: ').first().tap();
     await expect(button(page, 'Increase weight')).toBeInViewport();
   });
+
+  test('a server joins under the typed name, and no chart covers the table of own keys', async ({ lab, page }) => {
+    await lab.open('#placement');
+    await button(page, 'Settings').click();
+    await view(page).getByRole('combobox', { name: 'Keys', exact: true }).selectOption({ label: 'Your own keys' });
+    await view(page)
+      .getByRole('textbox', { name: 'Keys, one per line' })
+      .fill([...'abcdefghijkl'].join('\n'));
+    await button(page, 'Details').click();
+    await button(page, 'Servers').click();
+    const name = view(page).getByRole('textbox', { name: 'Name of the new server' });
+    await name.fill('redis-prod-eu-05');
+    await button(page, 'Add a server').click();
+    await expect(headline(page)).toContainText('Adding redis-prod-eu-05');
+    await expect(name).toHaveValue('');
+    await button(page, 'Details').click();
+    const table = (await pane(page, 'Owner of each key, moved keys first').boundingBox())!;
+    const chart = (await view(page).getByText('Keys that change owner').boundingBox())!;
+    expect(chart.y).toBeGreaterThanOrEqual(table.y + table.height);
+  });
 });
 
 test('a scheme’s setting accepts a fraction, and keeps its value while the typed one is invalid', async ({

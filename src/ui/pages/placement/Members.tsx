@@ -2,13 +2,12 @@
 import { Plus } from 'lucide-react';
 import { useEffect, useMemo, useRef, type KeyboardEvent } from 'react';
 import { useStore } from 'zustand';
-import { addServer, placement, select } from '#app/tool-pages/placement/placement-store.ts';
+import { placement, select } from '#app/tool-pages/placement/placement-store.ts';
 import { givenRingOf } from '#placement/lab/keys.ts';
 import { membersAfter, PLAN_LIMITS, rosterOf } from '#placement/lab/plan.ts';
 import type { Member } from '#placement/placement.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { RowList, type RowListHandle } from '#ui/shared/page/RowList.tsx';
-import { useKeptState } from '#ui/shared/use-kept-state.ts';
 import { useStrings } from '#ui/shared/use-lab.ts';
 import { memberColour } from '#ui/shared/theme/placement-colours.ts';
 import { usePhone } from '#ui/shared/tool/Panel.tsx';
@@ -21,7 +20,14 @@ const ROW_PX = { wide: 30, phone: 44 } as const;
 /** Half a row shows that the list goes on. */
 const ROWS = 7.5;
 
-export function Members() {
+/** The name of the next server, which the toolbar's button also uses. */
+interface NewServerProps {
+  readonly name: string;
+  readonly onName: (name: string) => void;
+  readonly onAdd: () => void;
+}
+
+export function Members(newServer: NewServerProps) {
   const strings = useStrings(placementViewStrings);
   const { plan, at, selected, asking } = useStore(placement);
   const members = useMemo(() => membersAfter(plan, at), [plan, at]);
@@ -84,7 +90,7 @@ export function Members() {
         </RowList>
       </div>
       {asking === null && <SelectedServer />}
-      {asking === null && !givenRingOf(plan.keys) && <NamedServerForm />}
+      {asking === null && !givenRingOf(plan.keys) && <NamedServerForm {...newServer} />}
       {asking === null && !givenRingOf(plan.keys) && <StartOverForm />}
     </>
   );
@@ -121,10 +127,9 @@ function Row({
   );
 }
 
-function NamedServerForm() {
+function NamedServerForm({ name, onName, onAdd }: NewServerProps) {
   const { members: strings } = useStrings(placementViewStrings);
   const { plan, at } = useStore(placement);
-  const [name, setName] = useKeptState('server name', '');
   const wanted = name.trim();
   const isTaken = membersAfter(plan, at).some(({ id }) => id === wanted);
   const free = wanted !== '' && !isTaken;
@@ -135,7 +140,7 @@ function NamedServerForm() {
         className={styles.line}
         onSubmit={(event) => {
           event.preventDefault();
-          if (free && addServer(wanted)) setName('');
+          if (free) onAdd();
         }}
       >
         <input
@@ -145,7 +150,7 @@ function NamedServerForm() {
           placeholder={strings.nameHint}
           maxLength={PLAN_LIMITS.name}
           value={name}
-          onChange={({ target }) => setName(target.value)}
+          onChange={({ target }) => onName(target.value)}
         />
         <button
           type="submit"

@@ -24,7 +24,7 @@ export function OwnerTable({ results }: ResultsProps) {
   const hidden = keys.slice(MAX_ROWS);
   const hiddenMoves = hidden.filter(({ owners }) => owners.some(({ before }) => before !== null)).length;
   return (
-    <div className={styles.owners} role="region" aria-label={charts.kinds.owners} tabIndex={0}>
+    <div className={styles.owners} role="region" aria-label={charts.kinds.owners} tabIndex={0} data-rows>
       <table>
         <thead>
           <tr>

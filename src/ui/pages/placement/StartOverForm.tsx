@@ -29,7 +29,7 @@ export function StartOverForm() {
   const fits = problem === null && isWithin(count, 1, PLAN_LIMITS.members) && isWithin(racks, 0, MAX_RACKS);
   return (
     <>
-      <h3>{strings.set}</h3>
+      <h3>{strings.own}</h3>
       <form
         onSubmit={(event) => {
           event.preventDefault();
@@ -56,7 +56,7 @@ export function StartOverForm() {
         </div>
         <div className={styles.line}>
           <label className={page.field}>
-            {strings.many}
+            {strings.count}
             {names.length > 0 ? (
               <input className={controls.field} value={count} disabled />
             ) : (

@@ -21,6 +21,7 @@ import controls from '#ui/shared/theme/controls.module.css';
 import { Headline } from '#ui/shared/tool/Headline.tsx';
 import type { ToolAction } from '#ui/shared/tool/Toolbar.tsx';
 import { ToolPage } from '#ui/shared/tool/ToolPage.tsx';
+import { useKeptState } from '#ui/shared/use-kept-state.ts';
 import { useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import { JoinForm } from './ExerciseForm.tsx';
 import { KeyLookup } from './KeyLookup.tsx';
@@ -33,6 +34,7 @@ import { listResults } from './results.ts';
 import { SchemeFigures } from './SchemeFigures.tsx';
 import { Shares } from './Shares.tsx';
 import { Stage } from './Stage.tsx';
+import { StartOverForm } from './StartOverForm.tsx';
 import { placementViewStrings } from './strings/en.ts';
 
 export function Workbench({ title }: { readonly title: string }) {
@@ -65,6 +67,19 @@ function Parts({ title, refusal }: { readonly title: string; readonly refusal: s
   const isFull = at >= PLAN_LIMITS.changes;
   const error = failed === null ? problem && strings.badLink(problem) : strings.failed(failed);
   const notice = plan.keys === standInKeys ? strings.keys.missing : isFull ? strings.history.full : null;
+  const [name, setName] = useKeptState('server name', '');
+  const add = (): void => {
+    const wanted = name.trim();
+    // The drawer says that the name is taken.
+    if (membersAfter(plan, at).some(({ id }) => id === wanted)) openPanel('servers');
+    else if (addServer(wanted || undefined)) setName('');
+  };
+  const allSettings = (
+    <>
+      <PlanForm showsAll />
+      {!givenRingOf(plan.keys) && <StartOverForm />}
+    </>
+  );
   return (
     <ToolPage
       title={title}
@@ -74,14 +89,14 @@ function Parts({ title, refusal }: { readonly title: string; readonly refusal: s
         isRefused ? <Headline name={strings.noAnswer.title} text={refusal} /> : <ResultHeadline results={results} />
       }
       moment={panel === null && !isRefused && <Shares results={results} />}
-      settings={{ label: strings.form, title: strings.form, main: <PlanForm />, all: <PlanForm showsAll /> }}
+      settings={{ label: strings.form, title: strings.form, main: <PlanForm />, all: allSettings }}
       primary={
         <button
           type="button"
           className={controls.primary}
           disabled={isRefused}
           aria-disabled={isFull || membersAfter(plan, at).length >= PLAN_LIMITS.members}
-          onClick={() => (givenRingOf(plan.keys) ? askForServer('add') : addServer())}
+          onClick={() => (givenRingOf(plan.keys) ? askForServer('add') : add())}
         >
           <Plus size={16} aria-hidden />
           {strings.members.add}
@@ -94,7 +109,7 @@ function Parts({ title, refusal }: { readonly title: string; readonly refusal: s
           id: 'servers',
           label: strings.members.many,
           icon: Server,
-          content: asking === 'add' ? <JoinForm /> : <Members />,
+          content: asking === 'add' ? <JoinForm /> : <Members name={name} onName={setName} onAdd={add} />,
         },
         { id: 'figures', label: strings.numbers.title, icon: ChartLine, content: <SchemeFigures results={results} /> },
       ].map((drawer) => (isRefused ? { ...drawer, content: <p>{refusal}</p> } : drawer))}

@@ -38,8 +38,17 @@ test('without a change, the fullest and emptiest servers lead', () => {
   ]);
 });
 
+test('counts that include copies say so', () => {
+  const lines = tell('first', { members: newMembers([], 4), keys: { ...FEW, count: 12 }, changes: [] });
+  expect(lines).toEqual([
+    expect.stringMatching(/stores \d+ copies and/),
+    expect.stringMatching(/ copies\.$/),
+    expect.stringContaining('Each key has 3 copies, so a fair share is 9.'),
+  ]);
+});
+
 test.each<[readonly Change[], string]>([
-  [[], 'With Cassandra’s tokens, every server stores 200 keys.'],
+  [[], 'With Cassandra’s tokens, every server stores 200 copies.'],
   [[fail('n1')], 'With n1 down, 200 of 200 keys have lost a copy.'],
   [[fail('n1'), fail('n3')], 'With n1 and n3 down, 200 of 200 keys have lost their majority.'],
   [[fail('n1'), fail('n2'), fail('n3')], 'Every server is down, so no key is available.'],

@@ -101,14 +101,16 @@ function tellBalance(first: Result, second: Result | undefined, strings: Strings
     ),
   ];
   if (second !== undefined) {
-    const [low, high] = [measure(second).least.load, measure(second).most.load];
-    lines.push(strings.withScheme(second, low === high ? strings.level(unit, low) : strings.between(unit, low, high)));
+    const other = measure(second);
+    const [low, high] = [other.least.load, other.most.load];
+    const clause = low === high ? strings.level(other.unit, low) : strings.between(other.unit, low, high);
+    lines.push(strings.withScheme(second, clause));
   }
   const isWeighted = servers.some(({ target }) => target !== most.target);
   const detail = [
     isWeighted || (second && second.stats.width !== first.stats.width)
       ? tellExcess(first, strings)
-      : strings.fairShare(most.target),
+      : strings.fairShare(most.target, unit === 'copies' ? first.stats.width : 1),
   ];
   if (second !== undefined && second.scheme !== first.scheme && !isWeighted) {
     const { owners } = first.stats;
@@ -138,7 +140,7 @@ function tellExcess(result: Result, strings: Strings): string {
 
 /** The loads of the running servers: their requests if the keys are skewed, and otherwise the copies that they store. */
 function measure({ stats }: Result) {
-  const unit = isSkewed(stats) ? 'requests' : 'keys';
+  const unit = isSkewed(stats) ? 'requests' : stats.width > 1 ? 'copies' : 'keys';
   const { loads, targets } = unit === 'requests' ? stats.balance : stats.stored;
   const servers = stats.members
     .flatMap(({ id, up }, i) => (up ? { id, load: loads[i]!, target: targets[i]! } : []))

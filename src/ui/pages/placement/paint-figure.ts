@@ -100,8 +100,9 @@ function nameArcs(sheet: Sheet): void {
     for (const { id, up, turn, place, x, y } of names
       .filter((one) => one.side === side)
       .toSorted((a, b) => a.y - b.y)) {
+      const name = ctx.measureText(id).width <= (side < 0 ? x : geometry.width - x) ? id : short(id);
       // A name that would overlap the previous one goes a line lower.
-      const { width } = ctx.measureText(short(id));
+      const { width } = ctx.measureText(name);
       const isClear = Math.abs(x - previous.x) > width + 8;
       previous = { x, y: isClear ? y : Math.max(y, previous.y + 13) };
       if (previous.y > geometry.height - 4) break;
@@ -110,7 +111,7 @@ function nameArcs(sheet: Sheet): void {
       if (inside !== x) ctx.clearRect(inside - (side < 0 ? width : 0) - 2, previous.y - 7, width + 4, 14);
       ctx.globalAlpha = up ? opacityOf(sheet, place) : 1;
       ctx.fillStyle = up ? sheet.colour(place) : palette('var(--bad)');
-      ctx.fillText(short(id), inside, previous.y);
+      ctx.fillText(name, inside, previous.y);
       if (inside !== x) continue;
       // A later server may have taken most of the arc, so a dot marks it.
       const dot = onCircle(geometry, turn, geometry.radius + 3);

@@ -3,7 +3,7 @@ import type { Loss } from '#placement/copies.ts';
 import type { Change } from '#placement/lab/plan.ts';
 import type { PlacedKey } from '#placement/lab/solution.ts';
 
-type Unit = 'keys' | 'requests';
+type Unit = 'keys' | 'copies' | 'requests';
 type Load = {
   readonly id: string;
   readonly load: number;
@@ -18,8 +18,9 @@ export const location = (rack: string, zone: string): string =>
 const COMMON_NOUNS = ['mod', 'seed-ring', 'ring', 'multi-probe', 'bounded', 'jump', 'rendezvous', 'range', 'directory'];
 const WITH_ARTICLE = ['seed-ring', 'seed-ring-clockwise', 'directory'];
 
-const verb = (unit: Unit): string => (unit === 'keys' ? 'store' : 'get');
-const amount = (unit: Unit, load: number): string => groupedQuantity(load, unit === 'keys' ? 'key' : 'request');
+const verb = (unit: Unit): string => (unit === 'requests' ? 'get' : 'store');
+const amount = (unit: Unit, load: number): string =>
+  groupedQuantity(load, { keys: 'key', copies: 'copy', requests: 'request' }[unit], unit);
 
 /** In an exercise, a server may be named by its position alone. */
 const server = (id: string): string => (Number.isNaN(Number(id)) ? id : `server ${id}`);
@@ -91,10 +92,11 @@ export const conclusionEnglish = {
   level: (unit: Unit, load: number) => `every server ${verb(unit)}s ${amount(unit, load)}`,
   between: (unit: Unit, low: number, high: number) =>
     `servers ${verb(unit)} between ${formatNumber(low)} and ${amount(unit, high)}`,
-  fairShare: (load: number) => `A fair share is ${formatNumber(Number(load.toFixed(load < 10 ? 2 : 0)))}.`,
+  fairShare: (load: number, copies: number) =>
+    `${copies > 1 ? `Each key has ${copies} copies, so a` : 'A'} fair share is ${formatNumber(Number(load.toFixed(load < 10 ? 2 : 0)))}.`,
   disagree: (share: number) => `The two schemes choose different owners for ${keyShare(share)} of the keys.`,
   excess: (unit: Unit, id: string, times: number) =>
-    `${id} ${verb(unit)}s ${times < 2 ? `${Math.round(100 * (times - 1))}% more than` : `${times.toFixed(1)} times`} its fair share${unit === 'keys' ? '' : ' of the requests'}`,
+    `${id} ${verb(unit)}s ${times < 2 ? `${Math.round(100 * (times - 1))}% more than` : `${times.toFixed(1)} times`} its fair share${unit === 'requests' ? ' of the requests' : ''}`,
   newestOnOne: (count: number, id: string) =>
     `${count === 1 ? 'the newest key goes' : `the ${formatNumber(count)} newest keys all go`} to ${id}`,
   newestSpread: (count: number, servers: number, most: number) =>

@@ -170,6 +170,8 @@ const en = {
     taken: 'A server already has this name.',
     addNamed: 'Add a server with this name',
     many: 'Servers',
+    own: 'Your own servers',
+    count: 'Servers',
     manyHint: 'Separate the names with commas or spaces. Without names, the servers are called n1, n2, …',
     names: 'Names',
     exampleNames: 'For example: cache-a, cache-b',
@@ -178,7 +180,7 @@ const en = {
     tooMany: (limit: number) => `There can be at most ${formatNumber(limit)} servers.`,
     nameHint: 'Name of the new server',
     racks: 'Racks',
-    set: 'Start over',
+    set: 'Replace servers',
   },
   selected: {
     none: 'Choose a server to change its weight or rack, or to fail, restore or remove it.',

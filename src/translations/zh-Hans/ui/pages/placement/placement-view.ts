@@ -7,7 +7,7 @@ import type { placementViewStrings } from '#ui/pages/placement/strings/en.ts';
 const keyShare = (share: number): string => percent(share, share < 0.1 ? 2 : 1);
 
 const amount = (unit: string, count: string): string =>
-  unit === 'keys' ? `存储 ${count} 个键` : `收到 ${count} 个请求`;
+  unit === 'requests' ? `收到 ${count} 个请求` : `存储 ${count} 个${unit === 'keys' ? '键' : '副本'}`;
 
 function describeChange(change: Change): string {
   switch (change.type) {
@@ -70,10 +70,11 @@ export const table = translate<typeof placementViewStrings>('placementView', {
       zh`${most.id} ${amount(unit, formatNumber(most.load))}，${least.id} 只有 ${formatNumber(least.load)} 个`,
     level: (unit, load) => `每个节点都${amount(unit, formatNumber(load))}`,
     between: (unit, low, high) => `各节点${amount(unit, `${formatNumber(low)} 到 ${formatNumber(high)}`)}`,
-    fairShare: (load) => zh`应得份额是 ${formatNumber(Number(load.toFixed(load < 10 ? 2 : 0)))} 个。`,
+    fairShare: (load, copies) =>
+      zh`${copies > 1 ? `每个键有 ${copies} 个副本，所以` : ''}应得份额是 ${formatNumber(Number(load.toFixed(load < 10 ? 2 : 0)))} 个。`,
     disagree: (share) => zh`${keyShare(share)} 的键在两个方案中归属不同。`,
     excess: (unit, id, times) =>
-      zh`${id} ${unit === 'keys' ? '存储的键' : '收到的请求'}${times < 2 ? `比应得份额多 ${Math.round(100 * (times - 1))}%` : `是应得份额的 ${times.toFixed(1)} 倍`}`,
+      zh`${id} ${{ keys: '存储的键', copies: '存储的副本', requests: '收到的请求' }[unit]}${times < 2 ? `比应得份额多 ${Math.round(100 * (times - 1))}%` : `是应得份额的 ${times.toFixed(1)} 倍`}`,
     newestOnOne: (count, id) => zh`最新的 ${formatNumber(count)} 个键全都落在 ${id} 上`,
     newestSpread: (count, servers, most) =>
       zh`最新的 ${formatNumber(count)} 个键分散在 ${servers} 个节点上，每个节点最多 ${formatNumber(most)} 个`,
@@ -208,6 +209,8 @@ export const table = translate<typeof placementViewStrings>('placementView', {
     taken: '已有节点使用这个名称。',
     addNamed: '用这个名称添加节点',
     many: '节点',
+    own: '自定义节点',
+    count: '节点数',
     manyHint: '名称之间用逗号或空格分隔。不填名称时，节点依次命名为 n1、n2……',
     names: '名称',
     exampleNames: '例如：cache-a, cache-b',
@@ -216,7 +219,7 @@ export const table = translate<typeof placementViewStrings>('placementView', {
     tooMany: (limit) => `节点最多只能有 ${formatNumber(limit)} 个。`,
     nameHint: '新节点的名称',
     racks: '机架数',
-    set: '重新开始',
+    set: '替换节点',
   },
   selected: {
     none: '选择一个节点，可以修改权重或机架，也可以让它宕机、恢复或将它移除。',
@@ -255,7 +258,7 @@ export const table = translate<typeof placementViewStrings>('placementView', {
     legend: { owner: '第一副本', replica: '其他副本', theory: '理论值', fair: '应得份额' },
   },
   numbers: {
-    title: '数据',
+    title: '统计',
     changeOwner: '归属改变的键',
     ideal: '理想值',
     least: '达到当前负载的最少迁移',
