@@ -8,8 +8,11 @@ import type { Moment } from '#model/world.ts';
 import type { History } from './history.ts';
 import type { Writes } from './lost-writes.ts';
 import { initialMonitor, monitorMoment, type Monitored, type WrongOperation } from './monitor.ts';
-import { brokenAssumption, PROMISES, type CheckState } from './properties.ts';
+import { brokenAssumption, PROMISES, unexcusedException, type CheckState } from './properties.ts';
 import { checkEvent, initialChecks, type RunChecks, type Subject } from './run-checks.ts';
+
+/** Sequential consistency is not checked in longer histories, because its search is repeated for every response. */
+export const MAX_SEQUENTIAL_OPERATIONS = 200;
 
 export interface Columns {
   readonly moments: Moment[];
@@ -47,8 +50,8 @@ export function checksAt({ checkStates, histories, writes }: Columns, seq: numbe
 }
 
 /**
- * Appends a moment and checks it. Returns true if it newly violates a property or linearizability. Weaker guarantees are
- * checked separately.
+ * Appends a moment and checks it. Returns true if it newly violates a property or linearizability. Sequential
+ * consistency is undecided until the caller has run the search that `needsCheck` asks for.
  */
 export function appendChecked(run: CheckedRun, moment: Moment): boolean {
   const { moments, checkStates, monitors, promises } = run;
@@ -63,8 +66,31 @@ export function appendChecked(run: CheckedRun, moment: Moment): boolean {
   run.writes.push(writes);
   monitors.push(monitor);
   promises.push(promise);
-  const { violated, threw } = checkStates[last]!;
-  return checkState.violated.length > violated.length || checkState.threw !== threw || promise !== promises[last];
+  if (needsCheck(run)) monitors[last + 1] = { ...monitor!, notSequential: 'unknown' };
+  const before = checkStates[last]!;
+  return (
+    checkState.violated.length > before.violated.length ||
+    unexcusedException(checkState) !== unexcusedException(before) ||
+    promise !== promises[last]
+  );
+}
+
+/** True if the latest moment may have violated sequential consistency. A linearizable history cannot. */
+export function needsCheck({ plugin, scenario, moments, histories, monitors }: CheckedRun): boolean {
+  const last = moments.length - 1;
+  const monitor = monitors[last];
+  if (
+    monitor == null ||
+    (monitor.wrong === null && monitor.lost === null) ||
+    typeof monitor.notSequential === 'number' ||
+    histories[last] === histories[last - 1]
+  )
+    return false;
+  return (
+    histories[last]!.operations.length <= MAX_SEQUENTIAL_OPERATIONS &&
+    moments[last]!.effects.some(({ type }) => type === 'reply') &&
+    plugin.guarantee(scenario) === 'sequential'
+  );
 }
 
 /** Whether linearizability was guaranteed when this operation returned. */

@@ -118,6 +118,10 @@ function failuresIn(plugin: ProtocolPlugin, scenario: Scenario, findings: Findin
       failedResult(one.property, one, brokenAssumption(checkState, one.property, one.seq, one.keys)),
     ),
   ];
+  if (checkState.threw !== null) {
+    const { exemption = null, ...exception } = checkState.threw;
+    failures.push(failedResult(exception.property, exception, exemption));
+  }
   for (const property of plugin.properties) {
     const { name } = property;
     const found = property.outstanding?.(checkState.observed) ?? null;

@@ -77,7 +77,7 @@ export function resultsOf(
     world,
     untried: [...checkState.untried.map(({ name }) => name), ...(isHistoryUntried ? Object.values(PROMISES) : [])],
     undecided: isolation?.unknown == null ? [] : [isolation.property],
-    others: [isolation?.violated, checkState.threw].filter((verdict) => verdict != null),
+    others: isolation?.violated == null ? [] : [isolation.violated],
     linearizable,
     guaranteed: guarantee === 'linearizable' ? linearizable : weaker,
     lostWrites: lost,

@@ -1,9 +1,14 @@
 /** Playing a run, opening its link, `run`, `replay` and the library give every property the same state. */
 import { describe, expect, test } from 'vitest';
+import { replayToBranch } from '#app/narration/rounds/tell-run.ts';
 import { resultsAt } from '#app/narration/verdicts/outcome-at.ts';
-import { restingStatus, violatesAt, type Branch } from '#app/run/branch.ts';
+import { firstBranch, firstViolation, restingStatus, violatedAt, violatesAt, type Branch } from '#app/run/branch.ts';
 import { replayInSlices } from '#app/run/replay-in-slices.ts';
+import { playOn } from '#app/run/simulate.ts';
 import { hashOfText } from '#base/prng.ts';
+import { Run } from '#checks/fuzz/run.ts';
+import { CheckedRun } from '#checks/measure/checked-run.ts';
+import { clockScheduler } from '#kernel/schedule.ts';
 import { playRun, replayRun, savedRun, scenarioOf } from '#library/run.ts';
 import type { PropertyStates } from '#library/types.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
@@ -13,12 +18,13 @@ import { plugins } from '#protocols/index.ts';
 import { commandLine } from '#testing/command-line/command-line.ts';
 import { withRandomFault } from '#testing/checkers/fault-replays.ts';
 import { idleLab } from '#testing/app/idle-lab.ts';
-import { withBug } from '#testing/checkers/planted-bug.ts';
+import { withBug, withWrongResults } from '#testing/checkers/planted-bug.ts';
 import { sample } from '#testing/vitest/sample.ts';
 
 interface Case {
   readonly scenario?: string;
   readonly plan?: string;
+  readonly off?: readonly string[];
   readonly until: Millis;
 }
 
@@ -57,6 +63,7 @@ async function agreedStates(plugin: ProtocolPlugin, options: Case): Promise<{ st
 
   const states = statesAtEnd(played);
   expect(statesAtEnd(opened.branch), 'the opened link').toEqual(states);
+  expect(statesAtEnd(replayToBranch(plugin, saved.shared.trace)), 'replayToBranch').toEqual(states);
   expect(properties, 'run').toEqual(states);
   expect((JSON.parse(replay.out) as PropertyStates).properties, 'replay').toEqual(states);
   expect(library.properties, 'run()').toEqual(states);
@@ -68,11 +75,19 @@ async function agreedStates(plugin: ProtocolPlugin, options: Case): Promise<{ st
   return { states, hasThrown };
 }
 
+/** The property that a random test with this plan reports as violated. */
+function violatedInRandomTest(plugin: ProtocolPlugin, options: Case): string | undefined {
+  const test = scenarioOf(plugin, options);
+  return new Run(plugin, test, clockScheduler(test.scenario)).advance(Infinity)!.violation?.property;
+}
+
 function throwingAt(plugin: ProtocolPlugin, isHit: (input: Input<unknown>) => boolean): ProtocolPlugin {
-  return withBug(plugin, (step, _before, input) => {
+  const throwing = withBug(plugin, (step, _before, input) => {
     if (isHit(input)) throw new Error('planted');
     return step;
   });
+  if (plugin.variant === undefined) return throwing;
+  return { ...throwing, variant: (scenario) => throwingAt(plugin.variant!(scenario), isHit) };
 }
 
 describe('the right state', { tags: 'slow' }, () => {
@@ -126,6 +141,74 @@ describe('the right state', { tags: 'slow' }, () => {
     const last = branch.moments.length - 1;
     expect([violatesAt(branch, last - 1, null), violatesAt(branch, last, null)]).toEqual([false, true]);
     expect(restingStatus(branch, last)).toBe('violated');
+  });
+
+  test('a measured run misses a deadline that passes before its next event', () => {
+    const plugin = pluginOf('two-phase');
+    const run = new CheckedRun(plugin, scenarioOf(plugin, { scenario: 'prepared-in-memory' }).scenario);
+    while (run.step(900) !== null);
+    const missed = run.properties().find(({ name }) => name === 'AC5')!;
+    expect(missed.state).toBe('violated');
+    expect(missed.at).toBeGreaterThan(900);
+  });
+});
+
+describe('an exception that a fault excuses', { tags: 'slow' }, () => {
+  const plugin = throwingAt(pluginOf('raft'), (input) => /"ClientRequest".*"boom"/.test(JSON.stringify(input)));
+  const excused =
+    '500ms request c1 put x 1; 800ms crash n1; 801ms restart n1 empty; 801ms request c1>n1 put boom 1; 830ms crash c1';
+
+  test('does not stop playback', async () => {
+    const { states } = await agreedStates(plugin, { plan: excused, until: 900 });
+    expect(states).toMatchObject({ 'no-error': 'failed-not-guaranteed' });
+    const branch = playOn(firstBranch(plugin, scenarioOf(plugin, { plan: excused }).scenario), 900);
+    const last = branch.moments.length - 1;
+    expect([violatedAt(branch, last), firstViolation(branch, 0, last)]).toEqual([false, null]);
+  });
+
+  test('does not hide a later one', async () => {
+    const plan = [
+      '500ms request c1 put x 1; 800ms crash n1; 801ms restart n1 empty; 900ms request c1>n1 put boom 1; 930ms crash c1',
+      // Only a new leader finds out that n1 has lost its log, and repairs it.
+      '1000ms restart n1; 1100ms crash n5; 1600ms restart n5',
+      '2400ms restart c1; 2500ms request c1>n2 put boom 2',
+    ].join('; ');
+    // While a rule is off, a repaired disk is not presumed to be the cause.
+    const off = ['read-own-term'];
+    const stateAt = async (until: Millis) => (await agreedStates(plugin, { plan, off, until })).states['no-error'];
+    expect([await stateAt(2_500), await stateAt(2_800)]).toEqual(['failed-not-guaranteed', 'violated']);
+    expect(violatedInRandomTest(plugin, { plan, off, until: 2_800 })).toBe('no-error');
+  });
+});
+
+describe('sequential consistency', { tags: 'slow' }, () => {
+  const zab = pluginOf('zab');
+  const stale = scenarioOf(zab, { scenario: 'stale-read' });
+
+  test('stays violated after a later write of the value that was read', async () => {
+    const plugin = withWrongResults(zab, (result) => (result === '2' ? '1' : result));
+    const plan = ['c1 put x 1', 'c1 put x 2', 'c1 get x', 'c2 put x 1']
+      .map((request, index) => `${600 + 200 * index}ms request ${request}`)
+      .join('; ');
+    const { states } = await agreedStates(plugin, { scenario: 'stale-read', plan, until: 1_500 });
+    expect(states).toMatchObject({ 'sequential-consistency': 'violated' });
+  });
+
+  test('holds after a stale read, but is not checked in a branch that has not searched', async () => {
+    const { states } = await agreedStates(zab, { scenario: 'stale-read', until: stale.until });
+    expect(states).toMatchObject({ 'sequential-consistency': 'holds', linearizability: 'failed-not-guaranteed' });
+    const simulated = playOn(firstBranch(zab, stale.scenario), stale.until);
+    expect(statesAtEnd(simulated)).toMatchObject({ 'sequential-consistency': 'not-checked' });
+  });
+
+  test('is not checked in a long history that is not linearizable', async () => {
+    const reads = Array.from(
+      { length: 200 },
+      (_, index) => `${stale.until + 25 * index}ms request c${1 + (index % 2)} get y`,
+    );
+    const plan = [printPlan(stale.scenario.plan), ...reads].join('\n');
+    const { states } = await agreedStates(zab, { scenario: 'stale-read', plan, until: stale.until + 5_200 });
+    expect(states).toMatchObject({ 'sequential-consistency': 'not-checked' });
   });
 });
 

@@ -6,7 +6,7 @@ import { runToEnd } from '#base/run-to-end.ts';
 import { items } from '#base/sequence.ts';
 import { checkHistory } from '#checks/consistency.ts';
 import type { Operation as Recorded } from '#checks/history.ts';
-import { hasEnded, type HistoryPromise, type Verdict } from '#checks/properties.ts';
+import { hasEnded, type Verdict } from '#checks/properties.ts';
 import type { PropertyResult } from '#checks/property-states.ts';
 import {
   checkEvent,
@@ -16,6 +16,7 @@ import {
   violationsIn,
   type RunChecks,
 } from '#checks/run-checks.ts';
+import { checkSequential } from '#checks/sequential.ts';
 import { NO_COSTS, addCosts, type Costs } from '#checks/tally.ts';
 import { TimeoutLog, type Timeout } from '#checks/timeouts.ts';
 import { checkingIsolation } from '#checks/transactions/run.ts';
@@ -39,7 +40,7 @@ interface Verdicts extends Pick<RunResult, 'linearizable' | 'undecided' | 'lostW
 }
 
 /** The number of configurations to try before the verdict is 'unknown'. Trying them all takes a few seconds. */
-const CONFIGURATIONS = { linearizable: 100_000, sequential: 4_000 };
+const CONFIGURATIONS = 100_000;
 
 export class RunRecord {
   readonly plugin: ProtocolPlugin;
@@ -153,10 +154,10 @@ export class RunRecord {
 
   private findVerdicts(): Verdicts {
     const { plugin, checks, world } = this;
-    const verdictOn = (promise: HistoryPromise) => checkHistory(this, checks.history, promise, CONFIGURATIONS[promise]);
-    const linearizable = verdictOn('linearizable');
+    const linearizable = checkHistory(this, checks.history, 'linearizable', CONFIGURATIONS);
+    const firstDoubt = linearizable === 'unknown' ? 0 : (linearizable?.seq ?? Infinity);
     const isolation = runToEnd(checkingIsolation(plugin, checks.history, LANGUAGE));
-    const verdicts = { linearizable, sequential: () => verdictOn('sequential'), isolation };
+    const verdicts = { linearizable, sequential: () => checkSequential(this, checks.history, firstDoubt), isolation };
     const results = resultsOf(this, checks, world, verdicts, { isEnd: true });
     return {
       violated: violationsIn(results),

@@ -2,7 +2,8 @@
 import { begin } from '#kernel/begin.ts';
 import { commit } from '#kernel/commit.ts';
 import type { Next } from '#kernel/schedule.ts';
-import { checkGuarantee, needsCheck } from './checkers/guarantee.ts';
+import { checkGuarantee } from './checkers/guarantee.ts';
+import { needsCheck } from '#checks/checked-run.ts';
 import { extend, type Branch } from './branch.ts';
 import type { Nodes } from './nodes.ts';
 

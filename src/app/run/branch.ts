@@ -6,6 +6,7 @@
 import { countWhile } from '#base/binary-search.ts';
 import { guardMemory } from '#base/memory-guard.ts';
 import { appendChecked, firstColumns, type CheckedRun } from '#checks/checked-run.ts';
+import { unexcusedException } from '#checks/properties.ts';
 import { NO_COSTS, addCosts, type Costs } from '#checks/tally.ts';
 import { initialWorld } from '#kernel/initial-world.ts';
 import { initialMoment } from '#kernel/kernel.ts';
@@ -106,8 +107,8 @@ export function guaranteeOf({ plugin, scenario }: Pick<Branch, 'plugin' | 'scena
 
 /** True if a property or the consistency guarantee is violated at this moment. */
 export function violatedAt(branch: Branch, seq: number): boolean {
-  const { violated, threw } = branch.checkStates[seq]!;
-  return violated.length > 0 || threw !== null || branch.promises[seq] !== null;
+  const checkState = branch.checkStates[seq]!;
+  return checkState.violated.length > 0 || unexcusedException(checkState) !== null || branch.promises[seq] !== null;
 }
 
 /** True if a violation first appears at this moment. If `property` is given, only that one counts. */
@@ -124,7 +125,8 @@ export function firstViolation(branch: Branch, after: number, upTo: number): num
   const { checkStates, promises } = branch;
   const property = checkStates[upTo]!.violated[checkStates[after]!.violated.length]?.seq ?? Infinity;
   const promise = promises[after] === null ? (promises[upTo] ?? Infinity) : Infinity;
-  const exception = checkStates[after]!.threw === null ? (checkStates[upTo]!.threw?.seq ?? Infinity) : Infinity;
+  const thrownAt = unexcusedException(checkStates[upTo]!)?.seq ?? Infinity;
+  const exception = thrownAt > after ? thrownAt : Infinity;
   const first = Math.min(property, promise, exception);
   return first === Infinity ? null : first;
 }

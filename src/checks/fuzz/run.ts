@@ -10,6 +10,7 @@ import {
   brokenAssumption,
   checkMoment,
   NODE_THREW,
+  unexcusedException,
   PROMISES,
   initialCheckState,
   type CheckState,
@@ -221,8 +222,8 @@ export class Run {
       );
       if (found !== undefined) return this.ended(found);
     }
-    const { threw } = this.verdicts;
-    return threw !== before.threw && this.counts(NODE_THREW) ? this.ended(threw) : null;
+    const exception = this.verdicts.threw === before.threw ? null : unexcusedException(this.verdicts);
+    return exception !== null && this.counts(NODE_THREW) ? this.ended(exception) : null;
   }
 
   /** A node that keeps setting a timer for the same instant would use up the run's events, and no deadline would expire. */
@@ -232,6 +233,7 @@ export class Run {
       throw new Error(`in the run of seed ${this.scenario.seed}, the timers of ${node} keep time from passing`);
   }
 
+  /** Time stops at `until`, because the audit or the caller of a steered run may act then. */
   private missedDeadline(until: Millis): Verdict | null {
     this.verdicts = checkSilence(this.plugin, this.scenario, this.verdicts, this.world, until);
     return this.verdicts.violated.find(({ expiredAt }) => expiredAt !== undefined) ?? null;
@@ -269,6 +271,8 @@ export class Run {
     const unguaranteed = [...this.verdicts.excused, ...(exemption === null ? [] : [{ ...failure!, exemption }])].map(
       ({ property, exemption: { kind } }) => ({ property, cause: kind }),
     );
+    const cause = this.verdicts.threw?.exemption?.kind;
+    if (cause !== undefined && this.counts(NODE_THREW)) unguaranteed.push({ property: NODE_THREW, cause });
     for (const { property } of this.verdicts.sighted) this.fired.add(property);
     return { events: violation?.seq ?? this.world.seq, now: this.world.now, violation, unguaranteed };
   }

@@ -1,5 +1,6 @@
 /** A scenario played on a branch, as the page would hold it. */
 import { extend, firstBranch, type Branch } from '#app/run/branch.ts';
+import { checkLatestResponse } from '#checks/sequential.ts';
 import { play } from '#kernel/replay.ts';
 import { clockSchedulerUntil } from '#kernel/schedule.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
@@ -22,7 +23,9 @@ export function playedBranch(
     clockSchedulerUntil(scenario, until ?? preset.until),
     LIMITS.moments,
     branch.moments[0]!.world,
-  ))
+  )) {
     if (moment.world.seq > 0) extend(branch, moment);
+    checkLatestResponse(branch);
+  }
   return branch;
 }

@@ -1,5 +1,6 @@
 /** Plays a scenario as an app branch for the given number of events, or until it ends. */
 import { extend, firstBranch, type Branch } from '#app/run/branch.ts';
+import { checkLatestResponse } from '#checks/sequential.ts';
 import { apply } from '#kernel/kernel.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
@@ -12,6 +13,7 @@ export function scenarioBranch(plugin: ProtocolPlugin, scenarioId: string, event
     const next = clockScheduler(scenario)(world);
     if (next === null) break;
     extend(branch, apply(plugin.protocol, scenario, world, next[1], next[0]));
+    checkLatestResponse(branch);
   }
   return branch;
 }

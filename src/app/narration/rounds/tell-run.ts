@@ -1,6 +1,7 @@
 /** Tells a whole run, for the command line and the library. */
 import { extend, firstBranch, isAttached, type Branch } from '#app/run/branch.ts';
 import { joinSentences } from '#base/prose.ts';
+import { checkLatestResponse } from '#checks/sequential.ts';
 import { play } from '#kernel/replay.ts';
 import { clockScheduler, scriptScheduler } from '#kernel/schedule.ts';
 import type { Conclusion } from '#model/story/conclusion.ts';
@@ -27,8 +28,10 @@ export function replayToBranch(plugin: ProtocolPlugin, trace: Trace): Branch {
   const { scenario, script, length } = trace;
   const branch = { ...firstBranch(plugin, scenario), script: [...script] };
   const scheduler = scriptScheduler(script, clockScheduler(scenario));
-  for (const moment of play(branch.plugin.protocol, scenario, scheduler, length, branch.moments[0]!.world))
+  for (const moment of play(branch.plugin.protocol, scenario, scheduler, length, branch.moments[0]!.world)) {
     if (moment.choice !== null) extend(branch, moment);
+    checkLatestResponse(branch);
+  }
   return branch;
 }
 

@@ -1,7 +1,6 @@
 /** The state of every property, and the outcome, at one event of a branch. */
 import type { Branch } from '#app/run/branch.ts';
-import { MOST_OPERATIONS } from '#app/run/checkers/guarantee.ts';
-import { checksAt } from '#checks/checked-run.ts';
+import { checksAt, MAX_SEQUENTIAL_OPERATIONS } from '#checks/checked-run.ts';
 import { PROMISES } from '#checks/properties.ts';
 import { worstState, type HistoryResult, type PropertyResult } from '#checks/property-states.ts';
 import { resultsOf } from '#checks/run-checks.ts';
@@ -36,5 +35,5 @@ function linearizabilityAt({ plugin, monitors }: Branch, seq: number): HistoryRe
 function sequentialityAt({ monitors, histories }: Branch, seq: number): HistoryResult {
   const { notSequential = 'unknown' } = monitors[seq] ?? {};
   if (typeof notSequential === 'number') return { property: PROMISES.sequential, seq: notSequential, params: {} };
-  return histories[seq]!.operations.length > MOST_OPERATIONS ? 'unknown' : notSequential;
+  return histories[seq]!.operations.length > MAX_SEQUENTIAL_OPERATIONS ? 'unknown' : notSequential;
 }

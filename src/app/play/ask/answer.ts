@@ -1,5 +1,6 @@
 /** Answers a question from the past, by an argument or by a search. An answer is plain data, so a worker can send it. */
 import { cutAfter, extend, firstBranch, type Branch } from '#app/run/branch.ts';
+import { checkLatestResponse } from '#checks/sequential.ts';
 import { signature } from '#app/share/signature.ts';
 import { startWarning } from '#app/play/start/warning.ts';
 import { Reading } from '#app/narration/rounds/reading.ts';
@@ -62,6 +63,7 @@ export function branchToAsk(plugin: ProtocolPlugin, { scenario, script, length }
   const scheduler = scriptScheduler(branch.script, clockScheduler(scenario));
   for (const moment of play(branch.plugin.protocol, scenario, scheduler, Infinity, branch.moments[0]!.world)) {
     if (moment.choice !== null) extend(branch, moment);
+    checkLatestResponse(branch);
     if (moment.world.seq >= length && !Object.values(moment.world.nodes).some(hasNeverRun)) break;
   }
   return branch;

@@ -4,7 +4,8 @@
  * compared only by milestones.
  */
 import { cutAfter, latestAt, type Branch } from '#app/run/branch.ts';
-import { checkGuarantee, needsCheck } from '#app/run/checkers/guarantee.ts';
+import { checkGuarantee } from '#app/run/checkers/guarantee.ts';
+import { needsCheck } from '#checks/checked-run.ts';
 import { hasEnded } from '#checks/properties.ts';
 import { playEvent } from '#app/run/simulate.ts';
 import { clockSchedulerUntil } from '#kernel/schedule.ts';

@@ -6,7 +6,8 @@ import { shownWitnesses, startOfWitness, witnessIn } from '#app/play/ask/shown-w
 import type { Lab } from '#app/lab.ts';
 import { controllerOf } from '#app/play/stepping/controller.ts';
 import { extend, forked, nextBranchId } from '#app/run/branch.ts';
-import { checkGuarantee, needsCheck } from '#app/run/checkers/guarantee.ts';
+import { checkGuarantee } from '#app/run/checkers/guarantee.ts';
+import { needsCheck } from '#checks/checked-run.ts';
 import { appStrings } from '#app/strings/en.ts';
 import { play } from '#kernel/replay.ts';
 import { clockScheduler, scriptScheduler } from '#kernel/schedule.ts';

@@ -1,6 +1,7 @@
 /** Replays a run with a change, and lets it run on past its original end. */
 import { carriedMoments } from '#app/play/repeat/carry-over.ts';
 import { extend, firstBranch, type Branch } from '#app/run/branch.ts';
+import { checkLatestResponse } from '#checks/sequential.ts';
 import type { Millis } from '#model/protocol.ts';
 
 /** A replay may have this many more events than the original run. */
@@ -25,6 +26,7 @@ export async function replayWith(
     const next = moments.next();
     if (next.done === true) return { ...replay, script: [...next.value.trace.script] };
     extend(replay, next.value);
+    checkLatestResponse(replay);
     await pause();
   }
 }

@@ -183,9 +183,6 @@ function Converges({ branch, cursor }: { readonly branch: Branch; readonly curso
   );
 }
 
-/** The search budget. Using all of it takes a few tens of milliseconds. */
-const CONFIGURATIONS = 20_000;
-
 /** Checks sequential consistency once the run rests on an event. The checker is loaded on first use. */
 function Sequential({ branch, cursor }: { readonly branch: Branch; readonly cursor: number }) {
   const {
@@ -196,7 +193,7 @@ function Sequential({ branch, cursor }: { readonly branch: Branch; readonly curs
     let over = false;
     const timer = setTimeout(
       () =>
-        void sequentialAt(branch, cursor, CONFIGURATIONS).then((verdict) => {
+        void sequentialAt(branch, cursor).then((verdict) => {
           if (!over) setKnown(verdict);
         }),
       250,
