@@ -67,6 +67,7 @@ const GROWTH = [
   '',
   '- A message about a key carries all its siblings, or all elements of its set, so the cost of a write grows with their number. Saved runs depend on the contents of these messages. On the hash ring, every write adds a sibling unless its client has read the key first.',
   '- The hash ring’s trees have a fixed number of leaves. Anti-entropy hashes and exchanges all keys under a leaf that has changed, which matters from a few thousand keys on.',
+  '- A fuzzy snapshot of ZAB takes one event for each key, so snapshots add more events to a run as the keys grow. Saved runs depend on these events.',
   '- The sharded store never compacts its logs, and copies a group’s log for each new entry, which matters from several thousand entries on.',
   '',
   'For each entry or transaction that was never decided, `ask` goes through the whole run. For each ZAB proposal, it goes through all epochs.',
