@@ -192,9 +192,7 @@ test.describe('on a phone', () => {
     await lab.open('#placement');
     await button(page, 'Settings').click();
     await view(page).getByRole('combobox', { name: 'Keys', exact: true }).selectOption({ label: 'Your own keys' });
-    await view(page)
-      .getByRole('textbox', { name: 'Keys, one per line' })
-      .fill([...'abcdefghijkl'].join('\n'));
+    await view(page).getByRole('textbox', { name: 'Keys, one per line' }).fill('abcdefghijkl'.split('').join('\n'));
     await button(page, 'Details').click();
     await button(page, 'Servers').click();
     const name = view(page).getByRole('textbox', { name: 'Name of the new server' });
