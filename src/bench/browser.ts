@@ -239,7 +239,7 @@ async function placing(page: Page): Promise<readonly Figure[]> {
   await page.getByRole('combobox', { name: 'Compare with' }).selectOption('Rendezvous');
   await page.getByRole('button', { name: 'Servers', exact: true }).click();
   await page.getByRole('spinbutton', { name: 'Servers', exact: true }).fill('1000');
-  await page.getByRole('button', { name: 'Start over' }).click();
+  await page.getByRole('button', { name: 'Replace servers' }).click();
   await page.keyboard.press('Escape');
   await page.getByRole('button', { name: 'All settings' }).click();
   await page.getByRole('spinbutton', { name: 'Count' }).fill('100000');
