@@ -11,7 +11,7 @@ import { initialMonitor, monitorMoment, type Monitored, type WrongOperation } fr
 import { brokenAssumption, PROMISES, unexcusedException, type CheckState } from './properties.ts';
 import { checkEvent, initialChecks, type RunChecks, type Subject } from './run-checks.ts';
 
-/** Sequential consistency is not checked in longer histories, because its search is repeated for every response. */
+/** The search for sequential consistency is repeated for every response, so a longer history is checked only as a whole. */
 export const MAX_SEQUENTIAL_OPERATIONS = 200;
 
 export interface Columns {
@@ -75,20 +75,29 @@ export function appendChecked(run: CheckedRun, moment: Moment): boolean {
   );
 }
 
-/** True if the latest moment may have violated sequential consistency. A linearizable history cannot. */
+/** True if the history may violate sequential consistency, and is not yet known to. A linearizable history cannot. */
+function isInDoubt(monitor: Monitored | null): boolean {
+  if (monitor === null || (monitor.wrong === null && monitor.lost === null)) return false;
+  return typeof monitor.notSequential !== 'number';
+}
+
+/** True if the latest moment may have violated sequential consistency. */
 export function needsCheck({ plugin, scenario, moments, histories, monitors }: CheckedRun): boolean {
   const last = moments.length - 1;
-  const monitor = monitors[last];
-  if (
-    monitor == null ||
-    (monitor.wrong === null && monitor.lost === null) ||
-    typeof monitor.notSequential === 'number' ||
-    histories[last] === histories[last - 1]
-  )
-    return false;
   return (
+    isInDoubt(monitors[last]!) &&
+    histories[last] !== histories[last - 1] &&
     histories[last]!.operations.length <= MAX_SEQUENTIAL_OPERATIONS &&
     moments[last]!.effects.some(({ type }) => type === 'reply') &&
+    plugin.guarantee(scenario) === 'sequential'
+  );
+}
+
+/** True if the history may violate sequential consistency, but is too long for a check after every response. */
+export function needsWholeCheck({ plugin, scenario, histories, monitors }: CheckedRun): boolean {
+  return (
+    isInDoubt(monitors.at(-1)!) &&
+    histories.at(-1)!.operations.length > MAX_SEQUENTIAL_OPERATIONS &&
     plugin.guarantee(scenario) === 'sequential'
   );
 }

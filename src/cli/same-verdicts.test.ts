@@ -6,6 +6,7 @@ import { firstBranch, firstViolation, restingStatus, violatedAt, violatesAt, typ
 import { replayInSlices } from '#app/run/replay-in-slices.ts';
 import { playOn } from '#app/run/simulate.ts';
 import { hashOfText } from '#base/prng.ts';
+import { needsWholeCheck } from '#checks/checked-run.ts';
 import { Run } from '#checks/fuzz/run.ts';
 import { CheckedRun } from '#checks/measure/checked-run.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
@@ -19,6 +20,7 @@ import { commandLine } from '#testing/command-line/command-line.ts';
 import { withRandomFault } from '#testing/checkers/fault-replays.ts';
 import { idleLab } from '#testing/app/idle-lab.ts';
 import { withBug, withWrongResults } from '#testing/checkers/planted-bug.ts';
+import { eventually } from '#testing/vitest/eventually.ts';
 import { sample } from '#testing/vitest/sample.ts';
 
 interface Case {
@@ -59,6 +61,9 @@ async function agreedStates(plugin: ProtocolPlugin, options: Case): Promise<{ st
   const lab = await idleLab(plugin, saved.shared.trace.scenario);
   while (lab.run.trace().length < saved.shared.trace.length) await lab.run.step();
   const played = lab.run.store.getState().branch;
+  // The page checks a long history once the run rests.
+  if (needsWholeCheck(played) && library.properties['sequential-consistency'] === 'violated')
+    await eventually(() => expect(played.promises.at(-1)).not.toBeNull());
   lab.dispose();
 
   const states = statesAtEnd(played);
@@ -209,6 +214,17 @@ describe('sequential consistency', { tags: 'slow' }, () => {
     const plan = [printPlan(stale.scenario.plan), ...reads].join('\n');
     const { states } = await agreedStates(zab, { scenario: 'stale-read', plan, until: stale.until + 5_200 });
     expect(states).toMatchObject({ 'sequential-consistency': 'not-checked' });
+  });
+
+  test('is violated by a wrong read after more than 200 operations', async () => {
+    const plugin = withWrongResults(zab, (result) => (result === '2' ? '1' : result));
+    const reads = Array.from({ length: 200 }, (_, index) => `${600 + 25 * index}ms request c${1 + (index % 2)} get y`);
+    const last = ['put x 1', 'put x 2', 'get x'].map(
+      (request, index) => `${5_700 + 100 * index}ms request c1 ${request}`,
+    );
+    const plan = [...reads, ...last].join('\n');
+    const { states } = await agreedStates(plugin, { scenario: 'stale-read', plan, until: 6_100 });
+    expect(states).toMatchObject({ 'sequential-consistency': 'violated' });
   });
 });
 

@@ -4,7 +4,7 @@ import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Millis } from '#model/protocol.ts';
 import { extend, firstBranch, type Branch } from './branch.ts';
 import { checkGuarantee } from './checkers/guarantee.ts';
-import { needsCheck } from '#checks/checked-run.ts';
+import { needsCheck, needsWholeCheck } from '#checks/checked-run.ts';
 import { MAX_STORED_MB, storesTooMuch } from './stored-size.ts';
 import { replaying } from '#app/share/replaying.ts';
 import type { Shared } from '#app/share/shared.ts';
@@ -30,6 +30,7 @@ export async function replayInSlices(
   const pause = slices(SLICE_MS);
   for (let next = run.next(); ; next = run.next()) {
     if (next.done === true) {
+      if (needsWholeCheck(branch)) (await import('#checks/sequential.ts')).checkLongHistory(branch);
       return { branch: { ...branch, script: [...next.value.trace.script] }, loadError: next.value.loadError };
     }
     if (next.value.world.now > until) {

@@ -1,7 +1,7 @@
 /** Tells a whole run, for the command line and the library. */
 import { extend, firstBranch, isAttached, type Branch } from '#app/run/branch.ts';
 import { joinSentences } from '#base/prose.ts';
-import { checkLatestResponse } from '#checks/sequential.ts';
+import { checkLatestResponse, checkLongHistory } from '#checks/sequential.ts';
 import { play } from '#kernel/replay.ts';
 import { clockScheduler, scriptScheduler } from '#kernel/schedule.ts';
 import type { Conclusion } from '#model/story/conclusion.ts';
@@ -32,6 +32,7 @@ export function replayToBranch(plugin: ProtocolPlugin, trace: Trace): Branch {
     if (moment.choice !== null) extend(branch, moment);
     checkLatestResponse(branch);
   }
+  checkLongHistory(branch);
   return branch;
 }
 
