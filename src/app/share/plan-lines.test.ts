@@ -96,9 +96,12 @@ test.each([
   ['1s isolate follower; 1s isolate follower', 'partition n2 | n1,n3,n4,n5,c1; partition n3 | n1,n4,n5,c1'],
   ['1s cut follower-follower', 'cut n2-n3'],
   ['1s cut leader-follower,leader-follower', 'cut n1-n2,n1-n3'],
+  ['1s cut leader>follower,leader>follower', 'cut n1>n2,n1>n3'],
   ['1s crash follower.first,follower.first', 'crash n2'],
-])('the roles in “%s” run as “%s”', (plan, actions) => {
+])('the roles in “%s” run as “%s”, also after the plan is saved', (plan, actions) => {
   expect(actionsOf(plan)).toBe(actions);
+  const saved = printPlan(assemble(raft, { plan: plan.split('; ') }).scenario.plan);
+  expect(actionsOf(saved.replaceAll('\n', '; '))).toBe(actions);
 });
 
 test.each([
