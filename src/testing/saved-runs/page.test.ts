@@ -84,7 +84,8 @@ test.each(blocksOfKind(BLOCKS, 'placement'))('the placement tool opens with %s',
   const before = placement.getState();
   onTestFinished(() => placement.setState(before, true));
   onTestFinished(followPlacement('en'));
-  expect(fieldMismatches([placement.getState()], fields)).toEqual([]);
+  // A packed plan is decoded asynchronously.
+  await vi.waitFor(() => expect(fieldMismatches([placement.getState()], fields)).toEqual([]), { timeout: 10_000 });
 });
 
 test.each(blocksOfKind(BLOCKS, 'pipeline'))('the storage pipeline opens with %s', (query, fields) => {

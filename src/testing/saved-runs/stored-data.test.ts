@@ -2,6 +2,9 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { linkTo, openFileText, openFragment } from '#app/site/address/address.ts';
 import { progressOf } from '#app/learn/course/progress.ts';
+import { handoutOf } from '#app/play/handout.ts';
+import { listDrafts, type Draft } from '#app/play/remarks/drafts.ts';
+import { openDraft } from '#app/play/remarks/open.ts';
 import { controllerOf } from '#app/play/stepping/controller.ts';
 import { rememberUnfinishedVisit, rememberVisit } from '#app/screen/visit.ts';
 import { isFirstVisit } from '#app/site/address/opening.ts';
@@ -22,7 +25,9 @@ interface OpenedCase {
 interface BrowserData {
   /** The contents of `localStorage` after one feature has been used. */
   readonly storage: {
-    readonly [feature in 'opening' | 'unfinishedOpening' | 'preferences' | 'view' | 'viewByRound' | 'progress']: {
+    readonly [
+      feature in 'opening' | 'unfinishedOpening' | 'preferences' | 'view' | 'viewByRound' | 'progress' | 'handoutDraft'
+    ]: {
       readonly [key: string]: string;
     };
   };
@@ -127,4 +132,17 @@ test.each(['track', 'short-course'])('%s progress is read from storage and from 
   const imported = progressOf(await labInFakePage());
   imported.import(text);
   expect(JSON.parse(imported.export())).toMatchObject(JSON.parse(text));
+});
+
+test('a stored draft of a handout is listed, and opens for its author with all its content', async () => {
+  const storage = storageOf('handoutDraft');
+  const { name, savedAt, file } = JSON.parse([...storage.values()][0]!) as Draft;
+  const lab = await labInFakePage('', storage);
+  // Drafts that other test files wrote without a storage are listed too.
+  const draft = listDrafts().find((one) => one.savedAt === savedAt)!;
+  expect(draft).toMatchObject({ name, file });
+  await openDraft(lab, SOURCES, draft.id);
+  expect([lab.store.getState().problem, handoutOf(lab).getState()?.isAuthor]).toEqual([null, true]);
+  const { title, remarks, plan, script, checksum } = JSON.parse(file) as { readonly [field: string]: unknown };
+  expect(JSON.parse(savedFile(lab))).toMatchObject({ title, remarks, plan, script, checksum });
 });
