@@ -58,22 +58,24 @@ const EXACT = 5_000;
 
 /**
  * The states that the object could be in when an operation returns without having taken effect yet. If other results
- * cannot be explained without it, it must have taken effect, and all possible states are returned.
+ * cannot be explained without it, it must have taken effect, and all possible states are returned. The states of a
+ * large store have only the operation's keys, because the values of the others would multiply the search.
  */
 function* statesBefore(part: Part, end: number, budget: Budget): Work<readonly Plain[]> {
   const known = part.upTo(end);
+  const wrong = known.find((one) => one.return === end)!;
   const ways = [
     known.filter((one) => one.return !== end),
     known.map((one) => (one.return === end ? withoutReturn(one) : one)),
   ];
   for (const operations of ways) {
-    const exact = part.searchOf(operations, false);
+    const exact = part.searchOf(operations, false, wrong);
     const exactBudget: Budget = { steps: 0, limit: EXACT };
     const all = yield* searchWithin(exact, exactBudget, 'exhaust');
     budget.steps += exactBudget.steps;
     if (all === true) return exact.states();
     if (all === false) continue;
-    const search = part.searchOf(operations);
+    const search = part.searchOf(operations, true, wrong);
     const some = yield* searchWithin(search, budget, 'exhaust');
     if (some !== false) return some === null ? null : search.states();
   }

@@ -18,7 +18,7 @@ function copyKey(key: number, seen = 1): string {
 }
 
 test.for(['multi-register', 'transactional-store'])(
-  '%s: a step of the search sees only its own keys, and the wrong operation gets the whole state',
+  '%s: a step of the search sees only its own keys, and the wrong operation gets the values of its keys',
   { tags: 'slow' },
   (name) => {
     const start = '0 :invoke :txn [[:w 0 1]]\n0 :ok :txn [[:w 0 1]]\n';
@@ -28,8 +28,7 @@ test.for(['multi-register', 'transactional-store'])(
     onTestFinished(() => step.mockRestore());
     const { verdict, firstBad } = check(events, model);
     const mostKeys = Math.max(...step.mock.calls.map(([seen]) => Object.keys(seen as object).length));
-    const state = Object.fromEntries(Array.from({ length: 302 }, (_, key) => [key, 1]));
-    expect([verdict, firstBad]).toEqual([false, { operation: 602, states: [state] }]);
+    expect([verdict, firstBad]).toEqual([false, { operation: 602, states: [{ 300: 1 }] }]);
     expect(mostKeys).toBe(1);
   },
 );
@@ -44,7 +43,23 @@ test('overlapping writes to keys that are never used again do not multiply the s
   expect([0, 1].map((value) => checkRead(value).verdict)).toEqual([true, true]);
   const { verdict, firstBad } = checkRead(2);
   expect([verdict, firstBad?.operation]).toEqual([false, 600]);
-  expect(firstBad!.states.map((state) => Object.keys(state as object).length)).toEqual(Array(16).fill(300));
+  expect(firstBad!.states.map((state) => JSON.stringify(state)).sort()).toEqual(['{"299":0}', '{"299":1}']);
+});
+
+test.for([40, 300])('explaining a wrong read after overlapping writes to %i keys takes few configurations', (keys) => {
+  const both = (type: string, key: number): string =>
+    times(2, (process) => `${process} :${type} :txn [[:write ${key} ${process}]]\n`);
+  const read = (key: number, value: number): string =>
+    `2 :invoke :txn [[:read ${key} nil]]\n2 :ok :txn [[:read ${key} ${value}]]\n`;
+  // For one of these values, the search has to go back to the writes of key 0.
+  for (const seen of [0, 1]) {
+    const writes = times(keys, (key) => both('invoke', key) + both('ok', key));
+    const { events } = readHistory(writes + read(0, seen) + read(1, 7));
+    const { verdict, firstBad, steps } = check(events, modelNamed('multi-register')!, { configurations: 20_000 });
+    expect([verdict, firstBad?.operation]).toEqual([false, 2 * keys + 1]);
+    expect(firstBad!.states.map((state) => JSON.stringify(state)).sort()).toEqual(['{"1":0}', '{"1":1}']);
+    expect(steps).toBeLessThan(50 * keys);
+  }
 });
 
 const lostWrite = (process: number, value: number): string =>

@@ -62,6 +62,8 @@ export interface Encoding {
   bytes(): number;
   /** Returns a function that clears what only this operation and those that return before it can see. */
   forgetting(operations: readonly Operation[]): (state: Plain, returned: number) => Plain;
+  /** An encoding of the same states that decodes only what this call can see, and never forgets it. */
+  focusedOn(call: Call): Encoding;
 }
 
 /** An operation that proves the history wrong. `place` is its position in the operations. */

@@ -165,3 +165,30 @@ sweep(Object.keys(SAMPLES))(
     expect(wrong).toBeGreaterThan(4);
   },
 );
+
+test.for(['multi-register', 'transactional-store'])(
+  '%s: in a large store, the states are exactly the possible values of the wrong operation’s keys',
+  (name) => {
+    const unused = Object.fromEntries(Array.from({ length: 20 }, (_, key) => [`unused ${key}`, 1]));
+    const general = modelNamed(name)!;
+    const model = general.startingWith?.(unused) ?? { ...general, initial: unused };
+    let wrong = 0;
+    for (let seed = 0; seed < 60; seed++) {
+      const events = garbled(history(name, seed, { operations: 7, lost: 5 }, seed % 2 === 0), new Rng(seed));
+      const operations = kept(model, events);
+      const expected = truth(model, operations);
+      const { verdict, firstBad } = check(events, model);
+      expect(verdict).toBe(expected === null);
+      if (expected === null) continue;
+      wrong += 1;
+      const { asked, return: end } = operations[firstBad!.operation]!;
+      const keys = (asked as readonly (readonly Plain[])[]).map(([, key]) => key as string);
+      const valuesOf = (state: Plain): Plain => keys.map((key) => (state as { [key: string]: Plain })[key] ?? null);
+      expect(end).toBe(expected.end);
+      expect(firstBad!.states.map((state) => JSON.stringify(valuesOf(state))).sort()).toEqual(
+        asText(expected.states.map((text) => valuesOf(JSON.parse(text) as Plain))),
+      );
+    }
+    expect(wrong).toBeGreaterThan(10);
+  },
+);

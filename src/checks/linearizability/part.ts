@@ -86,9 +86,10 @@ export class Part {
       .map((one) => (one.return === null || one.return <= end ? one : withoutReturn(one)));
   }
 
-  /** Creates a search of a subset or an earlier version of its operations. */
-  searchOf(operations: readonly Operation[], merging = true): Search {
-    return new Search(this.model, operations, merging);
+  /** Creates a search of a subset or an earlier version of its operations. For `focus`, see `Encoding.focusedOn`. */
+  searchOf(operations: readonly Operation[], merging = true, focus?: Operation): Search {
+    const encoding = focus && this.model.encoding?.focusedOn(focus);
+    return new Search(encoding ? { ...this.model, encoding } : this.model, operations, merging);
   }
 }
 

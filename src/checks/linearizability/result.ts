@@ -17,7 +17,10 @@ export type InvariantName = (typeof INVARIANTS)[number];
 export interface BadOperation {
   /** Its position in `operations`. */
   readonly operation: number;
-  /** The states that were possible just before it, at most 16. Empty if they are not known. */
+  /**
+   * The states that were possible just before it, at most 16. Empty if they are not known. Those of a large store may
+   * have only the keys that the operation uses.
+   */
   readonly states: readonly Plain[];
   /** Why it does not fit, if the model can say. */
   readonly why?: Sentence;

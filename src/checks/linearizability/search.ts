@@ -10,7 +10,7 @@
 import type { Plain } from '#model/protocol.ts';
 import { Frontier } from './frontier.ts';
 import { Machine } from './machine.ts';
-import type { LostCalls, Model } from './model.ts';
+import { valueKey, type LostCalls, type Model } from './model.ts';
 import type { Operation } from './pairing.ts';
 import { NumberSets } from './sets.ts';
 
@@ -88,10 +88,11 @@ export class Search {
   private readonly guide: Model | null;
   /** The total length of the candidate lists. */
   private listed = 0;
-  /** Merges the states that differ only in keys that are never used again. `exhaust` needs them whole. */
-  private forget: ReturnType<Machine['forgetting']>;
+  /** Merges the states that differ only in keys that are never used again. */
+  private readonly forget: ReturnType<Machine['forgetting']>;
   private longest: Order | null = null;
-  private readonly possible = new Set<number>();
+  /** The decoded states after the last return, by `valueKey`. */
+  private readonly possible = new Map<Plain, Plain>();
 
   /**
    * `operations` are in the order of their calls, and include failed ones only if the model observes those. If
@@ -109,6 +110,7 @@ export class Search {
     this.guide = isGuided ? model : null;
     this.operations = operations;
     this.machine = machine;
+    this.forget = machine.forgetting(operations);
     this.lostBetween = merging ? model.lost?.(operations) : undefined;
     this.reads = operations.map((operation) => model.reads(operation));
     const places = operations.map((_, place) => place);
@@ -137,7 +139,6 @@ export class Search {
 
   /** Tries this many more configurations. Returns null while undecided. Do not call it again after a verdict. */
   advance(configurations: number): boolean | null {
-    this.forget ??= this.machine.forgetting(this.operations);
     const until = this.steps + configurations;
     while (this.reached < this.returns.length) {
       if (this.frontier.size === 0) return false;
@@ -150,7 +151,7 @@ export class Search {
   /** Like `advance`, but continues until it has found all orders or more states than are shown. */
   exhaust(configurations: number): boolean | null {
     const until = this.steps + configurations;
-    while (this.frontier.size > 0 && (this.reached < this.returns.length || this.possible.size < SHOWN)) {
+    while (this.frontier.size > 0 && this.possible.size < SHOWN) {
       if (this.steps >= until) return null;
       this.expand(this.frontier.pop());
     }
@@ -174,7 +175,7 @@ export class Search {
    * `exhaust`.
    */
   states(): readonly Plain[] {
-    return [...this.possible].slice(0, SHOWN).map((state) => this.machine.state(state));
+    return [...this.possible.values()].slice(0, SHOWN);
   }
 
   /**
@@ -313,14 +314,16 @@ export class Search {
     if (rank > this.reached) {
       this.reached = rank;
       this.longest = order;
-      this.possible.clear();
     }
-    if (rank === this.reached) this.possible.add(state);
-    if (!this.remembered(rank, early, spare, state))
-      this.frontier.push(
-        { rank, early, spare, state, order, undone: order === before ? was : -1 },
-        this.guide === null ? 0 : rank - SPARE_COST * this.spare.size(spare),
-      );
+    if (this.remembered(rank, early, spare, state)) return;
+    if (rank === this.returns.length) {
+      const decoded = this.machine.state(state);
+      this.possible.set(valueKey(decoded), decoded);
+    }
+    this.frontier.push(
+      { rank, early, spare, state, order, undone: order === before ? was : -1 },
+      this.guide === null ? 0 : rank - SPARE_COST * this.spare.size(spare),
+    );
   }
 
   /** True if this configuration or a better one has been visited. Otherwise it is recorded. */

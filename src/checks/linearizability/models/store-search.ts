@@ -2,14 +2,17 @@
  * Lets the search handle a store with many keys without copying it at every step. A state is the number of a trie. Equal
  * tries have the same number, so states share their unchanged parts, and are compared without reading them.
  */
-import { valueKey, type Call, type Model } from '#checks/linearizability/model.ts';
+import { valueKey, type Call, type Encoding, type Model } from '#checks/linearizability/model.ts';
 import { getOwn } from '#base/own.ts';
 import type { Plain } from '#model/protocol.ts';
 
 type Store = { readonly [key: string]: Plain };
 
-/** Up to this many keys, the states stay ordinary objects. */
-const MOST_COPIED_KEYS = 256;
+/**
+ * Up to this many keys, the states stay ordinary objects, and a violation shows them whole. Such states forget nothing, so
+ * each key whose last value is uncertain can double the search.
+ */
+const MOST_COPIED_KEYS = 16;
 const BITS = 4;
 const NO_CHILDREN: readonly number[] = Array.from({ length: 1 << BITS }, () => 0);
 const BYTES_PER_NODE = 300;
@@ -48,6 +51,23 @@ export function withSharedStates(
   const write = (trie: number, written: readonly string[], store: Plain): number =>
     written.reduce((next, key) => put(next, key, values.numberOf(getOwn(store as Store, key))), trie);
 
+  const createEncoding = (focus?: readonly string[]): Encoding => ({
+    decode: (state) => read(state as number, focus ?? keys),
+    bytes: () => nodes.items.length * BYTES_PER_NODE,
+    forgetting(operations) {
+      const lastReturns = new Map<string, number>(focus?.map((key) => [key, Infinity]));
+      for (const one of operations)
+        for (const key of keysOf(one))
+          lastReturns.set(key, Math.max(lastReturns.get(key) ?? 0, one.return ?? Infinity));
+      return (state, returned) => {
+        const operation = operations[returned]!;
+        const unused = keysOf(operation).filter((key) => lastReturns.get(key) === operation.return);
+        return write(state as number, unused, {});
+      };
+    },
+    focusedOn: (call) => createEncoding(keysOf(call)),
+  });
+
   return {
     ...model,
     initial: write(0, Object.keys(model.initial as Store), model.initial),
@@ -55,21 +75,7 @@ export function withSharedStates(
       const used = keysOf(call);
       return model.step(read(state as number, used), call).map((next) => write(state as number, used, next));
     },
-    encoding: {
-      decode: (state) => read(state as number, keys),
-      bytes: () => nodes.items.length * BYTES_PER_NODE,
-      forgetting(operations) {
-        const lastReturns = new Map<string, number>();
-        for (const one of operations)
-          for (const key of keysOf(one))
-            lastReturns.set(key, Math.max(lastReturns.get(key) ?? 0, one.return ?? Infinity));
-        return (state, returned) => {
-          const operation = operations[returned]!;
-          const unused = keysOf(operation).filter((key) => lastReturns.get(key) === operation.return);
-          return write(state as number, unused, {});
-        };
-      },
-    },
+    encoding: createEncoding(),
   };
 }
 
