@@ -3,7 +3,8 @@
  * history is not linearizable. Operations that return later count as pending.
  */
 import type { Plain } from '#model/protocol.ts';
-import { withoutReturn, searchWithin, type Budget, type Part, type Work } from './part.ts';
+import type { Operation } from './pairing.ts';
+import { withoutReturn, searchWithin, type Budget, type Part, type Precision, type Work } from './part.ts';
 
 export interface FirstBad {
   /** The position of the operation's return. */
@@ -53,8 +54,10 @@ function* firstBadOf(part: Part, below: number, budget: Budget): Work<number> {
   return returns[low] ?? below;
 }
 
-/** The number of configurations to spend on exact states before merging those that the history cannot distinguish. */
+/** The number of configurations to spend on the exact search. */
 const EXACT = 5_000;
+/** The share of the pruned search, in configurations per operation. */
+const PRUNED_STEPS = 20;
 
 /**
  * The states that the object could be in when an operation returns without having taken effect yet. If other results
@@ -69,15 +72,29 @@ function* statesBefore(part: Part, end: number, budget: Budget): Work<readonly P
     known.map((one) => (one.return === end ? withoutReturn(one) : one)),
   ];
   for (const operations of ways) {
-    const exact = part.searchOf(operations, false, wrong);
-    const exactBudget: Budget = { steps: 0, limit: EXACT };
-    const all = yield* searchWithin(exact, exactBudget, 'exhaust');
-    budget.steps += exactBudget.steps;
-    if (all === true) return exact.states();
-    if (all === false) continue;
-    const search = part.searchOf(operations, true, wrong);
-    const some = yield* searchWithin(search, budget, 'exhaust');
-    if (some !== false) return some === null ? null : search.states();
+    const states = yield* statesAfter(part, operations, wrong, budget);
+    if (states === null || states.length > 0) return states;
   }
   return [];
+}
+
+/** The states after the operations, from the most precise search that finishes. The list is empty if they have no order. */
+function* statesAfter(
+  part: Part,
+  operations: readonly Operation[],
+  wrong: Operation,
+  budget: Budget,
+): Work<readonly Plain[]> {
+  const limits = new Map<Precision, number>([['exact', EXACT]]);
+  const half = Math.floor((budget.limit - budget.steps - EXACT) / 2);
+  if (part.merges && half > 0) limits.set('pruned', Math.min(half, EXACT + PRUNED_STEPS * operations.length));
+  for (const [precision, limit] of limits) {
+    const search = part.searchOf(operations, precision, wrong);
+    const share: Budget = { steps: 0, limit };
+    const verdict = yield* searchWithin(search, share, 'exhaust');
+    budget.steps += share.steps;
+    if (verdict !== null) return search.states();
+  }
+  const search = part.searchOf(operations, 'merged', wrong);
+  return (yield* searchWithin(search, budget, 'exhaust')) === null ? null : search.states();
 }

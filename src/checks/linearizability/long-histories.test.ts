@@ -110,3 +110,12 @@ test('a long linearizable history is sequentially consistent without a search ac
   expect(verdictOf(times(150, overlap) + lateRead(null))).toBe(true);
   expect(verdictOf(times(150, overlap) + lateRead(1) + lateRead(null))).toBe(false);
 });
+
+test('the state before a wrong read in a long history is the last value, although no operation read it', () => {
+  const { events } = readHistory(
+    `1 :invoke :read nil\n${times(5_100, (i) => done('write', i))}1 :ok :read 5099\n` +
+      done('write', 6_000) +
+      done('read', 'nil', -5),
+  );
+  expect(check(events, modelNamed('register')!).firstBad).toEqual({ operation: 5_102, states: [6_000] });
+});

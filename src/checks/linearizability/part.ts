@@ -22,6 +22,12 @@ export const MOST_SEARCH_BYTES = 800_000_000;
 /** The share of the guided search, in configurations per operation. */
 const GUIDED_STEPS = 300;
 
+/**
+ * An `exact` search reaches every possible state. A `pruned` one leaves out operations of unknown outcome that no order
+ * needs. A `merged` one also lets one state represent all those that the operations cannot distinguish.
+ */
+export type Precision = 'exact' | 'pruned' | 'merged';
+
 export class Part {
   /** Null until it is known. */
   verdict: boolean | null = null;
@@ -50,6 +56,11 @@ export class Part {
     if (model.approaches !== undefined && operations.some((one) => one.return === null && !model.reads(one)))
       part.guided = new Search(model, operations, true, machine, true);
     return part;
+  }
+
+  /** False if a merged search is the same as a pruned one. */
+  get merges(): boolean {
+    return this.model.merge !== undefined;
   }
 
   advance(budget: Budget): void {
@@ -87,9 +98,10 @@ export class Part {
   }
 
   /** Creates a search of a subset or an earlier version of its operations. For `focus`, see `Encoding.focusedOn`. */
-  searchOf(operations: readonly Operation[], merging = true, focus?: Operation): Search {
+  searchOf(operations: readonly Operation[], precision: Precision = 'merged', focus?: Operation): Search {
     const encoding = focus && this.model.encoding?.focusedOn(focus);
-    return new Search(encoding ? { ...this.model, encoding } : this.model, operations, merging);
+    const model = encoding ? { ...this.model, encoding } : this.model;
+    return new Search(model, operations, precision !== 'exact', new Machine(model, operations, precision === 'merged'));
   }
 }
 

@@ -9,7 +9,7 @@
  */
 import type { Plain } from '#model/protocol.ts';
 import { Frontier } from './frontier.ts';
-import { Machine } from './machine.ts';
+import type { Machine } from './machine.ts';
 import { valueKey, type LostCalls, type Model } from './model.ts';
 import type { Operation } from './pairing.ts';
 import { NumberSets } from './sets.ts';
@@ -95,29 +95,22 @@ export class Search {
   private readonly possible = new Map<Plain, Plain>();
 
   /**
-   * `operations` are in the order of their calls, and include failed ones only if the model observes those. If
-   * `merging` is false, indistinguishable states are kept separate. `machine` can supply one that is already prepared
-   * for these operations. With `isGuided`, the search follows `Model.approaches`. It then finds most orders quickly,
-   * but its failure proves nothing.
+   * `operations` are in the order of their calls, and include failed ones only if the model observes those. `machine`
+   * must be prepared for them. If `isPruned` is false, the search ignores `Model.lost` and `Model.needless`. With
+   * `isGuided`, it follows `Model.approaches`. It then finds most orders quickly, but its failure proves nothing.
    */
-  constructor(
-    model: Model,
-    operations: readonly Operation[],
-    merging = true,
-    machine = new Machine(model, operations, merging),
-    isGuided = false,
-  ) {
+  constructor(model: Model, operations: readonly Operation[], isPruned: boolean, machine: Machine, isGuided = false) {
     this.guide = isGuided ? model : null;
     this.operations = operations;
     this.machine = machine;
     this.forget = machine.forgetting(operations);
-    this.lostBetween = merging ? model.lost?.(operations) : undefined;
+    this.lostBetween = isPruned ? model.lost?.(operations) : undefined;
     this.reads = operations.map((operation) => model.reads(operation));
     const places = operations.map((_, place) => place);
     this.returns = places
       .filter((place) => operations[place]!.return !== null)
       .sort((a, b) => operations[a]!.return! - operations[b]!.return!);
-    const needless = merging ? model.needless?.(operations) : undefined;
+    const needless = isPruned ? model.needless?.(operations) : undefined;
     // An indeterminate read can always be left out.
     this.optional = places.filter(
       (place) => operations[place]!.return === null && !this.reads[place]! && needless?.has(place) !== true,
