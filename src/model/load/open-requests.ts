@@ -1,7 +1,7 @@
 /** Follows the open requests of a run under load, so that a failure can be traced to the node where it happened. */
 import type { Unserved } from './load-headline.ts';
 import type { LoadClaims } from './load.ts';
-import type { Millis, NodeId, OpId } from '#model/protocol.ts';
+import type { Draft, Millis, NodeId, OpId } from '#model/protocol.ts';
 import type { Moment } from '#model/world.ts';
 
 export interface OpenRequest {
@@ -14,14 +14,14 @@ export interface OpenRequest {
 type Forward = { readonly type: 'Request' | 'Call'; readonly id: OpId };
 
 export class OpenRequests {
-  private readonly open: Map<OpId, OpenRequest>;
+  private readonly open: Map<OpId, Draft<OpenRequest>>;
 
   constructor(saved: Iterable<readonly [OpId, OpenRequest]> = []) {
-    this.open = new Map(saved);
+    this.open = new Map(Array.from(saved, ([id, request]) => [id, { ...request }]));
   }
 
   save(): readonly (readonly [OpId, OpenRequest])[] {
-    return [...this.open];
+    return Array.from(this.open, ([id, request]) => [id, { ...request }]);
   }
 
   /** Passes the requests that the event ended without success to `onUnserved`, except those of a client that stopped. */
@@ -29,8 +29,9 @@ export class OpenRequests {
     const { open } = this;
     for (const effect of effects) {
       if (effect.type === 'send') {
-        const { type, id } = effect.message as Forward;
-        if (type === 'Request' || type === 'Call') this.moveTo(id, effect.to);
+        const message = effect.message as Forward;
+        const { type } = message;
+        if (type === 'Request' || type === 'Call') this.moveTo(message.id, effect.to);
       } else if (effect.type === 'note') {
         // A balancer sends nothing to a server that refuses the connection.
         if (effect.note === 'picks-server') this.moveTo(effect.with['id'] as OpId, effect.with['server'] as NodeId);
@@ -40,9 +41,11 @@ export class OpenRequests {
           open.set((params as LoadClaims['request-begun']).id, { client: node!, begun: world.now, lastNode: null });
         if (claim !== 'request-ended') continue;
         const { id, outcome, latency } = params as LoadClaims['request-ended'];
-        const lastNode = open.get(id)?.lastNode ?? null;
+        if (outcome !== 'ok') {
+          const lastNode = open.get(id)?.lastNode ?? null;
+          onUnserved({ from: world.now - latency, to: world.now, outcome, lastNode, count: 1 });
+        }
         open.delete(id);
-        if (outcome !== 'ok') onUnserved({ from: world.now - latency, to: world.now, outcome, lastNode, count: 1 });
       }
     }
     if (node !== null && world.nodes[node]!.state === null)
@@ -51,8 +54,7 @@ export class OpenRequests {
 
   private moveTo(id: OpId, lastNode: NodeId): void {
     const known = this.open.get(id);
-    if (known !== undefined && known.lastNode !== lastNode)
-      this.open.set(id, { client: known.client, begun: known.begun, lastNode });
+    if (known !== undefined) known.lastNode = lastNode;
   }
 
   waiting(now: Millis): readonly Unserved[] {
