@@ -132,7 +132,7 @@ test('a dropped history is checked, and mouse and keyboard navigate to the first
   const view = page.getByRole('main', { name: 'Check a history' });
   await expect(view).toContainText('stale.edn · Jepsen or Knossos EDN · 82 operations by 4 processes');
   await expect(view).toContainText(
-    'read → 12 by process 3 (event 164) is the first operation that no order explains. Just before it, the state must have been 39.',
+    'read → 12 by process 3 (event 164) is the first operation that no order explains. Just before it, the state could have been 39.',
   );
   const chosen = view.getByRole('listbox').getByRole('option', { selected: true });
   await expect(chosen).toHaveAccessibleName(/^process 3: read → 12, .*first wrong operation$/);

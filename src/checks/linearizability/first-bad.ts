@@ -31,8 +31,7 @@ export function* firstBad(parts: readonly Part[], budget: Budget): Work<FirstBad
     first = bad;
     worst = part;
   }
-  const states = worst === null ? null : yield* statesBefore(worst, first, budget);
-  return states === null ? null : { return: first, states };
+  return worst === null ? null : { return: first, states: yield* statesBefore(worst, first, budget) };
 }
 
 /**
@@ -56,15 +55,16 @@ function* firstBadOf(part: Part, below: number, budget: Budget): Work<number> {
 
 /** The number of configurations to spend on the exact search. */
 const EXACT = 5_000;
-/** The share of the pruned search, in configurations per operation. */
-const PRUNED_STEPS = 20;
+/** The pruned search may use twice as many configurations as the check has so far, plus these. */
+const PRUNED = 100_000;
 
 /**
  * The states that the object could be in when an operation returns without having taken effect yet. If other results
  * cannot be explained without it, it must have taken effect, and all possible states are returned. The states of a
- * large store have only the operation's keys, because the values of the others would multiply the search.
+ * large store have only the operation's keys, because the values of the others would multiply the search. The list is
+ * empty if the states are not known.
  */
-function* statesBefore(part: Part, end: number, budget: Budget): Work<readonly Plain[]> {
+function* statesBefore(part: Part, end: number, budget: Budget): Generator<void, readonly Plain[]> {
   const known = part.upTo(end);
   const wrong = known.find((one) => one.return === end)!;
   const ways = [
@@ -73,28 +73,32 @@ function* statesBefore(part: Part, end: number, budget: Budget): Work<readonly P
   ];
   for (const operations of ways) {
     const states = yield* statesAfter(part, operations, wrong, budget);
-    if (states === null || states.length > 0) return states;
+    if (states === null) return [];
+    if (states.length > 0) return states;
   }
   return [];
 }
 
-/** The states after the operations, from the most precise search that finishes. The list is empty if they have no order. */
+/**
+ * The states after the operations, from the most precise search that finishes. The list is empty if they have no order.
+ * A merged search is of no use here, because its states need not be real.
+ */
 function* statesAfter(
   part: Part,
   operations: readonly Operation[],
   wrong: Operation,
   budget: Budget,
 ): Work<readonly Plain[]> {
-  const limits = new Map<Precision, number>([['exact', EXACT]]);
-  const half = Math.floor((budget.limit - budget.steps - EXACT) / 2);
-  if (part.merges && half > 0) limits.set('pruned', Math.min(half, EXACT + PRUNED_STEPS * operations.length));
+  const limits = new Map<Precision, number>([
+    ['exact', EXACT],
+    ['pruned', PRUNED + 2 * budget.steps],
+  ]);
   for (const [precision, limit] of limits) {
     const search = part.searchOf(operations, precision, wrong);
-    const share: Budget = { steps: 0, limit };
+    const share: Budget = { steps: 0, limit: Math.min(limit, budget.limit - budget.steps) };
     const verdict = yield* searchWithin(search, share, 'exhaust');
     budget.steps += share.steps;
     if (verdict !== null) return search.states();
   }
-  const search = part.searchOf(operations, 'merged', wrong);
-  return (yield* searchWithin(search, budget, 'exhaust')) === null ? null : search.states();
+  return null;
 }

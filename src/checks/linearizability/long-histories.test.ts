@@ -119,3 +119,11 @@ test('the state before a wrong read in a long history is the last value, althoug
   );
   expect(check(events, modelNamed('register')!).firstBad).toEqual({ operation: 5_102, states: [6_000] });
 });
+
+test('after many concurrent writes that no operation read, the states are the real ones, or unknown if the budget is too small', () => {
+  const writes = (type: string): string => times(11, (i) => `${i + 1} :${type} :write ${i}\n`);
+  const { events } = readHistory(writes('invoke') + writes('ok') + done('write', 99) + done('read', 'nil', -5));
+  const register = modelNamed('register')!;
+  expect(check(events, register).firstBad).toEqual({ operation: 12, states: [99] });
+  expect(check(events, register, { configurations: 20_000 }).firstBad).toEqual({ operation: 12, states: [] });
+});

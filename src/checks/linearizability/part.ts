@@ -58,11 +58,6 @@ export class Part {
     return part;
   }
 
-  /** False if a merged search is the same as a pruned one. */
-  get merges(): boolean {
-    return this.model.merge !== undefined;
-  }
-
   advance(budget: Budget): void {
     const { guided } = this;
     if (guided === null) {

@@ -18,8 +18,8 @@ export interface BadOperation {
   /** Its position in `operations`. */
   readonly operation: number;
   /**
-   * The states that were possible just before it, at most 16. Empty if they are not known. Those of a large store may
-   * have only the keys that the operation uses.
+   * Up to 16 states that were possible just before it. Empty if none is known. A long history may leave out the states
+   * that need an operation of unknown outcome. Those of a large store may have only the keys that the operation uses.
    */
   readonly states: readonly Plain[];
   /** Why it does not fit, if the model can say. */

@@ -219,9 +219,9 @@ export const en = {
   violated: 'violated',
   holdsText: (operations: number, steps: number, ms: number) =>
     `${operations === 1 ? 'The one checked operation' : `All ${formatNumber(operations)} checked operations`} can be explained. The check took ${ms < 1 ? 'less than 1' : formatNumber(Math.round(ms))} ms${steps === 0 ? '' : ` and ${groupedQuantity(steps, 'configuration')}`}.`,
-  /** `states` lists the possible states of the object just before, and is empty if they are unknown. */
+  /** `states` lists possible states of the object just before. It may be incomplete, and is empty if none is known. */
   violatedText: (process: string, operation: string, event: number, states: readonly string[], isFirst: boolean) =>
-    `${operation} by process ${process} (event ${event}) is ${isFirst ? 'the first' : 'an'} operation that no order explains.${states.length === 0 ? '' : ` Just before it, the state must have been ${joinList(states, 'or')}.`}`,
+    `${operation} by process ${process} (event ${event}) is ${isFirst ? 'the first' : 'an'} operation that no order explains.${states.length === 0 ? '' : ` Just before it, the state could have been ${joinList(states, 'or')}.`}`,
   unknownText: (steps: number) =>
     `The checker tried ${groupedQuantity(steps, 'configuration')} without finding a valid order or ruling one out, so there is no verdict.`,
   weakViolated: 'No order that this guarantee allows explains every result.',

@@ -166,7 +166,7 @@ export const table = translate<typeof historyStrings>('history', {
   holdsText: (operations, steps, ms) =>
     zh`${operations === 1 ? '只检查了 1 个操作，其结果' : zh`共检查 ${formatNumber(operations)} 个操作，结果都`}能得到合理解释。${took(ms)}${steps === 0 ? '' : zh`，尝试了 ${formatNumber(steps)} 个搜索状态`}。`,
   violatedText: (process, operation, event, states, isFirst) =>
-    zh`进程 ${process} 的 ${operation}（事件 ${event}）${isFirst ? '是第一个用任何顺序都无法解释的操作' : '用任何顺序都无法解释'}。${states.length === 0 ? '' : zh`就在该操作之前，状态只可能是 ${joinList(states, '或')}。`}`,
+    zh`进程 ${process} 的 ${operation}（事件 ${event}）${isFirst ? '是第一个用任何顺序都无法解释的操作' : '用任何顺序都无法解释'}。${states.length === 0 ? '' : zh`就在该操作之前，状态可能是 ${joinList(states, '或')}。`}`,
   unknownText: (steps) =>
     zh`检查器尝试了 ${formatNumber(steps)} 个搜索状态，既没有找到合法的顺序，也不能断定它不存在，所以无法得出结论。`,
   weakViolated: '在这项保证允许的顺序中，没有一种能解释全部结果。',
