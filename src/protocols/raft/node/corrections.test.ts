@@ -114,9 +114,12 @@ test.each([
 });
 
 test('a voter that is named twice cannot commit alone', () => {
-  const [now, old] = runBoth('count-voters-once', '0s crash n2,n3; 1s request c1 put x 1', {
-    settings: { voters: 'n1,n1,n2', learners: 'n2,n3,n3' },
-  });
+  const plan = '0s crash n2,n3; 1s request c1 put x 1';
+  const settings = { voters: 'n1,n1,n2', learners: 'n2,n3,n3' };
+  const now = run(plan, { settings });
+  const old = run(plan, { settings, uncorrected: ['count-voters-once'] });
+  // There is no leader and no response, so no property has anything to check.
+  expect(now.verdict).toBe('not-checked');
   expect(now.outcomes).toEqual([null]);
   expect(now.servers['n1']).toMatchObject({ configuration: 'n1,n2 + n3', log: [] });
   expect(old.outcomes).toEqual(['ok']);
