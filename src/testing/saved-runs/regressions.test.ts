@@ -14,6 +14,7 @@ const FACTS: { readonly [run: string]: string } = {
   'file-store/upload-revives-chunk': 'the time to repair a lost chunk starts when an upload brings it back',
   'recovery/reused-timeline-number': 'a segment from before a timeline began is not on it, even if it has its number',
   'ring/already-repaired': 'a replica that has received the write in the meantime need not be repaired',
+  'ring/copy-passed-on': 'a leaving server may pass its copy on before the write is acknowledged',
   'ring/own-key-stays': 'a key that belongs to its server again is not handed over',
   'ring/replica-is-no-fallback': 'a replica of a key does not stand in for another',
   'ring/torn-delete': 'a torn delete creates no version',

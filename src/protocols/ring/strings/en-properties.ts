@@ -16,7 +16,7 @@ export const englishProperties = propertyTexts<PropertyParams>(
     ExactSiblings: `Siblings are exactly the concurrent writes
       Two versions are siblings if neither writer had read the other. A version is removed only if the writer of a later one had read it.`,
     WriteQuorum: `An acknowledged write has W copies
-      When a write is acknowledged, W servers have it on disk. With a sloppy quorum, copies stored for other servers also count.`,
+      When a write is acknowledged, W servers have it on disk. With a sloppy quorum, copies stored for other servers also count, even if a leaving server has since passed its copy on.`,
     AckOnDisk: `Copies are on disk before they are acknowledged
       A server syncs a copy to disk before acknowledging it.`,
     Durable: `Acknowledged writes are durable

@@ -3,6 +3,7 @@ import { differingKeys, toObject, valueAt, withValue } from '#base/key-table.ts'
 import type { NodeId } from '#model/protocol.ts';
 import { isForward, sameRing } from '#protocols/ring/node/membership.ts';
 import { allReplicasOf, type Cluster } from '#protocols/ring/node/routes.ts';
+import type { Message } from '#protocols/ring/node/state.ts';
 import { holders, type CausalHistory, type KnownVersion } from './causal-history.ts';
 import { removedServer, type AppliedCommand } from './membership-commands.ts';
 import { contents, type Changed, type Disk, type RingMoment, type RingWorld } from './records.ts';
@@ -44,6 +45,24 @@ export function observeMovedKeys(observed: Written, { id: node, before, after }:
     });
     observed.versions = withValue(observed.versions, key, marked);
   }
+}
+
+/** Records the pending writes whose hint a leaving server has just deleted, if the receiver has them on its disk. */
+export function observePassedHint(observed: Written, { packet, world }: RingMoment, change: Changed): void {
+  const { id: node, before, after } = change;
+  const message = packet?.message as Message | undefined;
+  if (message?.type !== 'HandoffOk' || message.why !== 'leaving') return;
+  const has = (disk: Disk, version: KnownVersion): boolean =>
+    disk !== null && holders(observed, [[node, disk]], version, true).length > 0;
+  const received = contents(world.nodes[packet!.from]);
+  const isPassedOn = (version: KnownVersion): boolean =>
+    version.acked === null && has(before, version) && !has(after, version) && has(received, version);
+  const versions = valueAt(observed.versions, message.key) ?? [];
+  if (!versions.some(isPassedOn)) return;
+  const marked = versions.map((version) =>
+    isPassedOn(version) ? { ...version, passedOnBy: [...(version.passedOnBy ?? []), node] } : version,
+  );
+  observed.versions = withValue(observed.versions, message.key, marked);
 }
 
 /** A server that finishes its move without having heard of another change has exchanged keys with the wrong servers. */

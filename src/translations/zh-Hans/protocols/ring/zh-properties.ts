@@ -17,7 +17,7 @@ export const chineseProperties = propertyTexts<PropertyParams>(
     ExactSiblings: `并存版本恰好是并发的写入
       如果两个版本的写入者都没有读到过对方的版本，二者就是并存版本。只有后来的写入者读到过某个版本，才会移除该版本。`,
     WriteQuorum: `已确认的写入有 W 个副本
-      确认写入时，它已在 W 个节点上落盘。使用宽松 Quorum 时，代其他节点暂存的副本也算在内。`,
+      确认写入时，它已在 W 个节点上落盘。使用宽松 Quorum 时，代其他节点暂存的副本也算在内，即使正在离开的节点随后已将它转交出去。`,
     AckOnDisk: `副本先落盘再确认
       节点先把副本刷盘，然后才确认。`,
     Durable: `已确认的写入是持久的
