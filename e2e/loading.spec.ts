@@ -73,6 +73,17 @@ for (const { name, load } of sample('preloaded subjects', plugins, { oneIn: 5 })
     expect(late, 'Update src/tools/site/preload-rules.ts').toEqual([]);
   });
 
+test('the code for links is requested when the pointer first moves, before any action', async ({ page }) => {
+  await page.addInitScript(() => void Object.defineProperty(navigator, 'connection', { value: { saveData: true } }));
+  const requested: string[] = [];
+  page.on('request', (request) => requested.push(request.url()));
+  await page.goto('./#/raft/election-and-write');
+  await expect(page.locator('html[data-host=workers]:not([data-loading]) [data-part=picture]')).toBeVisible();
+  expect(requested).not.toEqual(including('drawers-links'));
+  await page.mouse.move(200, 200);
+  await expect.poll(() => requested).toEqual(including('drawers-links'));
+});
+
 test('index.html requests the subject of a shared link, its Timeline and the stored language', async ({ page }) => {
   await page.addInitScript(() => localStorage.setItem('consensus-lab.preferences', '{"language":"zh-Hans"}'));
   const ring = await plugins.find(({ name }) => name === 'ring')!.load();
