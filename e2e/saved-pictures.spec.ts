@@ -110,6 +110,7 @@ test('a Chinese picture names its language, and wraps a caption without spaces t
   await publish(page);
   await page.getByRole('button', { name: '菜单', exact: true }).click();
   await page.getByRole('menuitem', { name: /^分享/ }).click();
+  await page.getByText('文件、图片、嵌入与导出').click();
   await page
     .getByRole('dialog')
     .getByRole('button', { name: /^保存图片/ })

@@ -63,7 +63,7 @@ test('an impossible design is refused, and a risky one leads to a run with wrong
   await lab.open(await addressOf(spec));
   await button(page, 'All settings').click();
   await select(page, 'Locks').selectOption('fenced');
-  await expect(page.getByRole('alert')).toContainText('ycsb-f');
+  await expect(page.getByRole('alert')).toContainText('set “Workload: YCSB F');
   await expect(select(page, 'Locks')).toHaveValue('fenced');
   await select(page, 'Locks').selectOption('none');
   await select(page, 'Replication').selectOption('primary-async');
