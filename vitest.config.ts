@@ -14,8 +14,6 @@ import { recordedCode } from './src/tools/code/plugin.ts';
 if (!isMemoryShort()) setFlagsFromString('--max-semi-space-size=64');
 // With both cores busy, the optimising compiler competes with the tests, and deep inlining costs more than it saves.
 setFlagsFromString('--max-inlined-bytecode-size-cumulative=200');
-// Newer versions of Node have a cheaper compiler for code that is only briefly hot.
-if (process.versions.node.startsWith('20.')) setFlagsFromString('--interrupt-budget=600000');
 
 /** The test runner sets LAB_TIER. Without it, Vitest runs the tests of both tiers. */
 const tier = process.env['LAB_TIER'];
@@ -48,8 +46,8 @@ const buildId: Plugin = {
 /** Vite expands a glob or a computed import into the files that exist, so a cached copy would miss new ones. */
 const uncachedGlobs: Plugin = {
   name: 'uncached-globs',
-  configureVitest({ experimental_defineCacheKeyGenerator: defineCacheKey }) {
-    defineCacheKey(({ sourceCode }) => (/import\.meta\.glob|import\(`/.test(sourceCode) ? false : undefined));
+  configureVitest({ defineCacheKeyGenerator }) {
+    defineCacheKeyGenerator(({ sourceCode }) => (/import\.meta\.glob|import\(`/.test(sourceCode) ? false : undefined));
   },
 };
 
@@ -84,8 +82,11 @@ export default defineConfig({
           exclude: ['src/**/*.browser.test.ts', ...skippedFiles],
           tags: [{ name: 'slow', description: 'Runs in `npm run test:slow` instead of `npm test`.' }],
           // The slow tier and later runs reuse the modules that the quick tier has transformed.
-          experimental: { fsModuleCache: true, fsModuleCachePath: 'node_modules/.cache/vitest-modules' },
+          fsModuleCache: true,
+          fsModuleCachePath: 'node_modules/.cache/vitest-modules',
           environment: 'node',
+          // Node's own `sessionStorage` would carry drafts from one test to the next.
+          execArgv: ['--no-experimental-webstorage'],
           // Tests keep no state between files, so they can share a thread, which is about a third cheaper than separate
           // processes.
           pool: 'threads',

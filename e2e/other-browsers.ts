@@ -13,8 +13,8 @@ import { delimiter, join } from 'node:path';
 export type Point = readonly [x: number, y: number];
 
 export interface OtherBrowser {
-  open(url: string): Promise<void>;
-  reload(): Promise<void>;
+  open(url: string): Promise<unknown>;
+  reload(): Promise<unknown>;
   /** Evaluates an expression in the page. */
   evaluate(expression: string): Promise<unknown>;
   /** Clicks at one point, or drags through several. */
@@ -148,8 +148,8 @@ async function launchFirefox(path: string): Promise<OtherBrowser> {
   await marionette.command('WebDriver:SetWindowRect', WINDOW);
   return {
     ...createInput((parameters) => marionette.command('WebDriver:PerformActions', parameters)),
-    open: async (url) => void (await marionette.command('WebDriver:Navigate', { url })),
-    reload: async () => void (await marionette.command('WebDriver:Refresh', {})),
+    open: (url) => marionette.command('WebDriver:Navigate', { url }),
+    reload: () => marionette.command('WebDriver:Refresh', {}),
     evaluate: async (expression) => {
       const answer = await marionette.command('WebDriver:ExecuteScript', { script: `return ${expression}`, args: [] });
       return (answer as { readonly value: unknown }).value;
@@ -251,8 +251,8 @@ async function launchWebKit(path: string, virtual: string | null): Promise<Other
   await ask(`/${sessionId}/window/rect`, WINDOW);
   return {
     ...createInput((parameters) => ask(`/${sessionId}/actions`, parameters)),
-    open: async (url) => void (await ask(`/${sessionId}/url`, { url })),
-    reload: async () => void (await ask(`/${sessionId}/refresh`, {})),
+    open: (url) => ask(`/${sessionId}/url`, { url }),
+    reload: () => ask(`/${sessionId}/refresh`, {}),
     evaluate: (expression) => ask(`/${sessionId}/execute/sync`, { script: `return ${expression}`, args: [] }),
     switchToNewTab: async () =>
       switchTab(

@@ -6,8 +6,8 @@ import { findOthers, type OtherBrowser, type Point } from './other-browsers.ts';
 
 function drive(page: Page): OtherBrowser {
   return {
-    open: async (url) => void (await page.goto(url)),
-    reload: async () => void (await page.reload()),
+    open: (url) => page.goto(url),
+    reload: () => page.reload(),
     evaluate: (expression) => page.evaluate(expression),
     async stroke([first, ...rest]) {
       await page.mouse.move(...first!);

@@ -16,7 +16,6 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        node: [20, 24]
         shard: [1, 2, 3, 4]
     env:
       LAB_SHARD: ${{ matrix.shard }}/4
@@ -25,7 +24,7 @@ jobs:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6
         with:
-          node-version: ${{ matrix.node }}
+          node-version: 26
           cache: npm
       - run: bash .ci/install-packages
       - run: npm run test:full
@@ -43,7 +42,7 @@ jobs:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6
         with:
-          node-version: 24
+          node-version: 26
           cache: npm
       - run: npm run build
       - run: npm run --silent lab -- run raft --scenario election-and-write --html run.html

@@ -121,8 +121,6 @@ await withSite(async (_, browser) => {
       (url) => !url.href.startsWith(SITE),
       (route) => route.abort(),
     );
-    // tsx wraps functions in `__name`, including the functions that are sent to the page.
-    await page.addInitScript('globalThis.__name = (named) => named');
     await page.goto(`${SITE}#${fragment}`);
     const trail: string[] = [];
     await wander(page, new Rng(seed), actions, trail).catch((error: Error) => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { fmix32 } from '#base/prng.ts';
 import { parseIpAddress } from './address.ts';
@@ -46,7 +46,7 @@ const withOpen = (...counts: number[]) => ({ servers: counts.map((open) => ({ up
 test(
   'every algorithm picks a usable server whenever there is one, and depends only on its plain state',
   { tags: 'slow' },
-  () => {
+  async () => {
     const server = fc.record({
       weight: fc.nat(5),
       backup: fc.boolean(),
@@ -64,7 +64,7 @@ test(
       fc.array(server, { minLength: 4, maxLength: 4 }),
       fc.array(step),
     ] as const;
-    fc.assert(
+    await fc.assert(
       fc.property(...choices, (product, algorithm, servers, steps) => {
         const pool = poolWith(product, algorithm, servers);
         let state = startPicker(pool);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { alignRight, cutToColumns, displayWidth } from './display-width.ts';
 
@@ -6,9 +6,9 @@ test('a Chinese character or a full-width mark takes two columns', () => {
   expect(['', 'x ← 1…', '任期 3', '提交。', '𠮷'].map(displayWidth)).toEqual([0, 6, 6, 6, 2]);
 });
 
-test('cutToColumns keeps the longest start that fits with its ellipsis, and never splits a character', () => {
+test('cutToColumns keeps the longest start that fits with its ellipsis, and never splits a character', async () => {
   const text = fc.string({ unit: fc.constantFrom('a', ' ', '选', '，', '😀') });
-  fc.assert(
+  await fc.assert(
     fc.property(text, fc.integer({ min: 1, max: 20 }), (whole, columns) => {
       const letters = Array.from(whole);
       const cuts = letters.map((_, index) => `${letters.slice(0, index).join('')}…`);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { capitalise, formatNumber, groupedQuantity, joinList, percent, plural, quantity } from './english.ts';
 
@@ -15,9 +15,9 @@ test.each([0, -0, 999, 1_000, -1_234_567, 1.0005, 999.9996, 1e-7, -0.0001, 2 ** 
   },
 );
 
-test('formatNumber agrees with Intl for random numbers', () => {
+test('formatNumber agrees with Intl for random numbers', async () => {
   const decimals = fc.integer().map((value) => value / 10_000);
-  fc.assert(
+  await fc.assert(
     fc.property(fc.oneof(fc.maxSafeInteger(), decimals, fc.double({ min: -1e9, max: 1e9 })), (value) => {
       expect(formatNumber(value)).toBe(value.toLocaleString('en'));
     }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { canonical } from './fingerprint.ts';
 
@@ -9,8 +9,8 @@ test('only equal values have the same text, regardless of key order', () => {
   expect(canonical({ a: undefined, b: 1 })).toBe(canonical({ b: 1 }));
 });
 
-test('the text is valid JSON for the value', () => {
-  fc.assert(
+test('the text is valid JSON for the value', async () => {
+  await fc.assert(
     fc.property(fc.jsonValue(), (value) => {
       expect(JSON.parse(canonical(value))).toEqual(JSON.parse(JSON.stringify(value)));
     }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, describe, expect, expectTypeOf, test } from 'vitest';
 import { canonical } from './fingerprint.ts';
 import { KeyFilter } from './key-filter.ts';
@@ -35,11 +35,11 @@ test('tests use the large form from the first write on', () => {
 describe('KeyTable', () => {
   afterEach(() => setMaxSmallKeys(0));
 
-  test.each([0, 3, DEFAULT_MAX_SMALL_KEYS])('behaves like an object with a threshold of %i', (threshold) => {
+  test.each([0, 3, DEFAULT_MAX_SMALL_KEYS])('behaves like an object with a threshold of %i', async (threshold) => {
     setMaxSmallKeys(threshold);
     const negate = valueMapper((value: number) => -1 - value);
     const filter = new KeyFilter();
-    fc.assert(
+    await fc.assert(
       fc.property(updates, (steps) => {
         let table: KeyTable<number> = EMPTY_TABLE;
         let object: Table<number> = {};
@@ -82,12 +82,12 @@ describe('KeyTable', () => {
     expect(JSON.stringify(updated.map(toObject))).toBe('[{"c":1,"a":4,"b":3},{"c":1,"b":3}]');
   });
 
-  test('finds each difference between two tables that are updated separately and compared repeatedly', () => {
+  test('finds each difference between two tables that are updated separately and compared repeatedly', async () => {
     const steps = fc.array(fc.tuple(fc.boolean(), fc.constantFrom(...KEYS), fc.option(fc.nat(1))), {
       maxLength: 40,
       size: 'max',
     });
-    fc.assert(
+    await fc.assert(
       fc.property(steps, (all) => {
         const tables: KeyTable<number>[] = [EMPTY_TABLE, EMPTY_TABLE];
         for (const [side, key, value] of all) {

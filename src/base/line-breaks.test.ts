@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { displayWidth } from './display-width.ts';
 import { wrap } from './line-breaks.ts';
@@ -21,9 +21,9 @@ test.each([
   expect(wrap(text, (line) => displayWidth(line) <= 10)).toEqual(lines);
 });
 
-test('wrapped Chinese loses nothing, fits, and has no line that starts with a closing mark or ends with an opening one', () => {
+test('wrapped Chinese loses nothing, fits, and has no line that starts with a closing mark or ends with an opening one', async () => {
   const part = fc.constantFrom('选', '任期，', '提交。', ' n1 ', ' Leader、日志', '（已暂停）', '“投票”', '是吗？');
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(part, { maxLength: 30 }), fc.integer({ min: 10, max: 40 }), (parts, columns) => {
       const text = parts.join('');
       const lines = wrap(text, (line) => displayWidth(line) <= columns);

@@ -7,13 +7,6 @@ export function addTo<K, T>(lists: Map<K, T[]>, key: K, item: T): void {
   else list.push(item);
 }
 
-/** Same as `Map.groupBy`, which ES2023 does not have. Groups are in the order of their first items. */
-export function groupBy<K, T>(items: Iterable<T>, keyOf: (item: T) => K): Map<K, T[]> {
-  const groups = new Map<K, T[]>();
-  for (const item of items) addTo(groups, keyOf(item), item);
-  return groups;
-}
-
 /** Like `cachedPerObject`, with one result for each name under an object. */
 export function cachedPerName<K extends object, V>(compute: (key: K, name: string) => V): (key: K, name: string) => V {
   const named = cachedPerObject<K, Map<string, V>>(() => new Map());

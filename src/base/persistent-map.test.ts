@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import {
   changedKeys,
@@ -10,9 +10,9 @@ import {
   type PersistentMap,
 } from './persistent-map.ts';
 
-test('every version matches a Map with the same updates, for any keys', () => {
+test('every version matches a Map with the same updates, for any keys', async () => {
   const key = fc.oneof(fc.string({ maxLength: 2 }), fc.constantFrom('__proto__', 'constructor'));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.tuple(key, fc.integer()), { maxLength: 300, size: 'max' }), (changes) => {
       const versions: PersistentMap<number>[] = [EMPTY_MAP];
       for (const [name, value] of changes) versions.push(withEntry(versions.at(-1)!, name, value));

@@ -1,16 +1,16 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { exp, log } from './portable-math.ts';
 
 const relativeError = (actual: number, expected: number) => Math.abs(actual - expected) / (Math.abs(expected) || 1);
 
-test('log and exp agree with the built-in functions to 15 digits', () => {
+test('log and exp agree with the built-in functions to 15 digits', async () => {
   const positive = fc.oneof(
     fc.double({ min: Number.MIN_VALUE, max: Number.MAX_VALUE, noNaN: true }),
     fc.nat().map((n) => (n + 1) / 2 ** 30),
   );
   const exponent = fc.integer({ min: -700e6, max: 700e6 }).map((n) => n / 1e6);
-  fc.assert(
+  await fc.assert(
     fc.property(
       positive,
       exponent,

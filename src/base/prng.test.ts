@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { chance, draw, fmix32, seeded, type Prng } from './prng.ts';
 
@@ -36,8 +36,8 @@ test('draws cover the whole range about evenly and stay inside it', () => {
   expect(Math.min(...counts.values())).toBeGreaterThan(310);
 });
 
-test('drawing does not modify the generator', () => {
-  fc.assert(
+test('drawing does not modify the generator', async () => {
+  await fc.assert(
     fc.property(fc.integer(), (seed) => {
       const prng = seeded(seed);
       expect(draw(prng, 0, 1000)).toEqual(draw(prng, 0, 1000));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import {
   countWords,
@@ -13,9 +13,9 @@ import {
   withRemark,
 } from './prose.ts';
 
-test('English texts are joined with spaces and half-width punctuation', () => {
+test('English texts are joined with spaces and half-width punctuation', async () => {
   const text = fc.string({ unit: fc.constantFrom('a', 'N', ' ', '.', '”', ')', '→', '…') });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(text), text, text, (texts, one, other) => {
       expect([joinSentences, joinPhrases, joinClauses].map((join) => join(texts))).toEqual(
         [' ', ', ', '; '].map((separator) => texts.join(separator)),

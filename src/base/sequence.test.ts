@@ -1,9 +1,9 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { append, at, atAfterGap, gap, items, replace, sequence, type Sequence } from './sequence.ts';
 
-test('appending leaves every earlier version unchanged', () => {
-  fc.assert(
+test('appending leaves every earlier version unchanged', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.integer(), { maxLength: 200 }), (values) => {
       const versions: Sequence<number>[] = [sequence()];
       for (const value of values) versions.push(append(versions.at(-1)!, value));
@@ -24,8 +24,8 @@ test.each([0, 31, 32, 1e9 + 1])('items after a gap of %i keep their indexes', (l
   expect([0, length + 70].map((index) => atAfterGap(list, index) ?? null)).toEqual([length === 0 ? 0 : null, null]);
 });
 
-test('replacing an item changes neither the other items nor the old version', () => {
-  fc.assert(
+test('replacing an item changes neither the other items nor the old version', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.integer(), { minLength: 1, maxLength: 100 }), fc.nat(), (values, n) => {
       const index = n % values.length;
       const list = values.reduce(append<number>, sequence<number>());

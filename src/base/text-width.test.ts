@@ -1,10 +1,10 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { cutToWidth, textWidth } from './text-width.ts';
 
-test('cutToWidth keeps the longest start of a text that fits, and at least one letter', () => {
+test('cutToWidth keeps the longest start of a text that fits, and at least one letter', async () => {
   const text = fc.string({ unit: fc.constantFrom('i', 'a', 'W', ' ', '选', '😀'), minLength: 1 });
-  fc.assert(
+  await fc.assert(
     fc.property(text, fc.integer({ min: 0, max: 100 }), (whole, width) => {
       const letters = Array.from(whole);
       const cuts = letters.slice(1).map((_, index) => `${letters.slice(0, index + 1).join('')}…`);

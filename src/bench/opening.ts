@@ -80,8 +80,7 @@ async function open(browser: Browser, url: string, { megabits, latencyMs }: Conn
     downloadThroughput: (megabits * 1e6) / 8,
     uploadThroughput: -1,
   });
-  // tsx wraps functions in `__name`, including the functions that are sent to the page.
-  await page.addInitScript(`globalThis.__name = (named) => named; globalThis.times = (${String(timeOpening)})()`);
+  await page.addInitScript(`globalThis.times = (${String(timeOpening)})()`);
   await page.goto(url, { waitUntil: 'commit' });
   const times = await page.evaluate<Times>('times');
   await context.close();

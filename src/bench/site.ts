@@ -39,8 +39,6 @@ export async function withSite<R>(measureAll: (inPage: InPage, browser: Browser)
     const inPage = async <T>(measure: (page: Page) => Promise<T>): Promise<T> => {
       const context = await browser.newContext({ locale: 'en-US', viewport: { width: 1440, height: 900 } });
       const page = await context.newPage();
-      // tsx wraps functions in `__name`, including the functions that are sent to the page.
-      await page.addInitScript('globalThis.__name = (named) => named');
       // Skip the introduction and the scenario guides, which wait for user input. The Timeline is open.
       await page.addInitScript(() => {
         localStorage.setItem('consensus-lab.opening', 'seen');

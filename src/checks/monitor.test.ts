@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { Rng } from '#base/rng.ts';
 import { canonical } from '#base/fingerprint.ts';
@@ -244,9 +244,9 @@ const history = fc
     });
   });
 
-test('agrees with the brute-force check at every event', { tags: 'slow' }, () => {
+test('agrees with the brute-force check at every event', { tags: 'slow' }, async () => {
   const verdicts = [0, 0];
-  fc.assert(
+  await fc.assert(
     fc.property(history, (events) => {
       const known = watched(events);
       for (let length = 1; length <= events.length; length++) {
@@ -309,10 +309,10 @@ function misled(events: readonly ClientEffect[], seed: number): readonly ClientE
 test(
   'the live verdict and the checker of whole histories find the same first wrong operation',
   { tags: 'slow' },
-  () => {
+  async () => {
     const model = specModel(spec);
     const verdicts = [0, 0];
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(), fc.boolean(), (seed, honest) => {
         const events = honest ? lived(seed) : misled(lived(seed), seed);
         const { wrong, lost } = last(events);

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { vectors, VECTORS_ABSENT } from '#testing/real-systems/vectors.ts';
 import { concatenate } from './bytes.ts';
@@ -91,7 +91,7 @@ test('fixed-size chunks are full except for the last, and empty data has none', 
 
 test.each([chunkingOf('cdc', 256), chunkingOf('fixed', 700)])(
   'a $kind chunker emits the same chunks however the input is split, and can be reused',
-  (chunking) => {
+  async (chunking) => {
     const bytes = concatenate([sampleBytes(6_000), new Uint8Array(5_000), sampleBytes(3_001, 2)]);
     const hex = (chunk: Uint8Array) => Buffer.from(chunk).toString('hex');
     const expected = splitIntoChunks(bytes, chunking).map(hex);
@@ -99,7 +99,7 @@ test.each([chunkingOf('cdc', 256), chunkingOf('fixed', 700)])(
     const sizes = fc.array(fc.oneof(fc.constantFrom(1, 700, 2_047, 2_048), fc.integer({ min: 1, max: 5_000 })), {
       minLength: 1,
     });
-    fc.assert(
+    await fc.assert(
       fc.property(sizes, (steps) => {
         const chunks: string[] = [];
         const collect = (chunk: Uint8Array) => void chunks.push(hex(chunk));

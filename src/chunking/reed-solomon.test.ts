@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { invert, multiply, power } from './galois.ts';
 import { decodeParts, encodeParts, encodingMatrix, rebuildParts } from './reed-solomon.ts';
@@ -40,7 +40,7 @@ test('every choice of six or more parts out of nine restores the data, and no sm
   }
 });
 
-test('lost data and parity parts are rebuilt for any code and length', { tags: 'slow' }, () => {
+test('lost data and parity parts are rebuilt for any code and length', { tags: 'slow' }, async () => {
   const cases = fc.record({ data: fc.integer({ min: 1, max: 12 }), parity: fc.nat(5) }).chain((code) => {
     const numbers = [...Array(code.data + code.parity).keys()];
     return fc.tuple(
@@ -49,7 +49,7 @@ test('lost data and parity parts are rebuilt for any code and length', { tags: '
       fc.subarray(numbers, { maxLength: code.parity }),
     );
   });
-  fc.assert(
+  await fc.assert(
     fc.property(cases, ([code, bytes, lost]) => {
       const parts = encodeParts(code, bytes);
       const left = parts.map((part, at) => (lost.includes(at) ? null : part));

@@ -1,8 +1,8 @@
 #!/usr/bin/env node
 /** The package's `consensus-lab` executable. It runs the command line, and serves the page if no command is given. */
-import module from 'node:module';
+import { enableCompileCache } from 'node:module';
 
-Reflect.get(module, 'enableCompileCache')?.(); // Node 20 and its types do not have it.
+enableCompileCache();
 const [first] = process.argv.slice(2);
 if (first === undefined || /^--(?:port|open)\b/.test(first)) process.argv.splice(2, 0, 'serve');
 const { runProgram } = await import('./program.ts');

@@ -2,7 +2,7 @@
  * Tests realistic plans, scenario files, links, tables and lists. No input may be dropped or changed without a message.
  * @module-tag slow
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { fileKindOf } from '#app/site/files/files.ts';
 import { decodeLink, packJson } from '#app/share/codec.ts';
@@ -175,14 +175,14 @@ describe('mutated input gives a result or a clear error', () => {
     const plan =
       '# a plan\n1ms request c1>n1 put x 1 # write\n2ms partition n1 | n2\n3ms clock n1 rate 2 jump -5ms\n4ms slow n1-n2 5-9ms\n';
     const run = async (text: string) => expectHandled(await call('run raft --servers 2 --plan a.txt --events 8', text));
-    await fc.assert(fc.asyncProperty(mutatedText(plan), run), RUNS);
+    await fc.assert(fc.property(mutatedText(plan), run), RUNS);
   });
 
   test('scenario files', async () => {
     const value = { ...(JSON.parse(FILE) as object), script: ['3 5ms crash n1'], length: 9 };
     const texts = fc.oneof(mutatedJson(value), mutatedText(JSON.stringify(value)));
     await fc.assert(
-      fc.asyncProperty(texts, async (text) => expectClear(await readFile(plugins, text))),
+      fc.property(texts, async (text) => expectClear(await readFile(plugins, text))),
       { numRuns: 500 },
     );
   });
@@ -205,14 +205,14 @@ describe('mutated input gives a result or a clear error', () => {
     const link = async (value: unknown): Promise<string> => `#s=2.${await packJson(value)}&t=3`;
     const open = async (text: string) => expectClear(await decodeLink(plugins, text));
     expect(await decodeLink(plugins, await link(tuple))).toMatchObject({ loadError: null });
-    await fc.assert(fc.asyncProperty(mutatedText(await link(tuple)), open), RUNS);
+    await fc.assert(fc.property(mutatedText(await link(tuple)), open), RUNS);
     await fc.assert(
-      fc.asyncProperty(mutatedJson(tuple, 600), async (text) => open(await link(JSON.parse(text)))),
+      fc.property(mutatedJson(tuple, 600), async (text) => open(await link(JSON.parse(text)))),
       RUNS,
     );
   });
 
-  test('tables keep every link that is still intact, or are refused for an unclosed quote', () => {
+  test('tables keep every link that is still intact, or are refused for an unclosed quote', async () => {
     const link = 'https://lab.example/#s=2.abc&t=1';
     const table = `Week 3\nComment;Name;Link\n"hard; but ""fun""";Ann;${link}\n;Bob;\n`;
     const keepsLink = (text: string): void => {
@@ -225,14 +225,14 @@ describe('mutated input gives a result or a clear error', () => {
       }
       if (text.includes(`;Ann;${link}\n`) && !/^\W*#/m.test(text)) expect(found).toContain('s=2.abc&t=1');
     };
-    fc.assert(fc.property(mutatedText(table), keepsLink), RUNS);
+    await fc.assert(fc.property(mutatedText(table), keepsLink), RUNS);
   });
 
   test('lists of keys and nodes', async () => {
     const place = async (keys: string, nodes: string) =>
       expectHandled(await call(`place rendezvous --nodes "${nodes.replaceAll('"', '')}" --keys a.txt`, keys));
     await fc.assert(
-      fc.asyncProperty(mutatedText('a\nuser:1\n{tag}b\n'), mutatedText('alpha,b:2,10.0.0.1:11211=3'), place),
+      fc.property(mutatedText('a\nuser:1\n{tag}b\n'), mutatedText('alpha,b:2,10.0.0.1:11211=3'), place),
       RUNS,
     );
   });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Choice } from '#model/choice.ts';
 import { bridge, halves, majoritiesRing } from './partition-shapes.ts';
@@ -35,8 +35,8 @@ test('in a bridge only the middle node reaches both sides', () => {
 test(
   'in a majorities ring every node reaches a majority, and with five or more nodes a different one',
   { tags: 'slow' },
-  () => {
-    fc.assert(
+  async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 4, max: 9 }), (n) => {
         const groups = hears(servers(n), majoritiesRing(servers(n)));
         for (const [i, group] of groups.entries()) {

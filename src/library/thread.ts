@@ -2,7 +2,7 @@
  * Runs one of the page's workers as a Node thread, using the same file and the same `self.onmessage` and
  * `self.postMessage`. Node's modules are not imported, so that the library can still be bundled for a browser.
  */
-import type { TransferListItem } from 'node:worker_threads';
+import type { Transferable } from 'node:worker_threads';
 import type { WorkerLike } from '#hosts/nodes/worker-link.ts';
 
 /**
@@ -34,7 +34,7 @@ export function workerThread(program: string): WorkerLike {
     onmessageerror: null,
     onerror: null,
     postMessage: (message: unknown, transfer?: unknown) =>
-      inner.postMessage(message, transfer as readonly TransferListItem[] | undefined),
+      inner.postMessage(message, transfer as readonly Transferable[] | undefined),
     terminate: () => {
       void inner.terminate();
     },
@@ -42,7 +42,7 @@ export function workerThread(program: string): WorkerLike {
   const receiver = outer as unknown as Worker;
   inner.on('message', (data: unknown) => outer.onmessage?.call(receiver, new MessageEvent('message', { data })));
   inner.on('messageerror', () => outer.onmessageerror?.call(receiver, new MessageEvent('messageerror')));
-  inner.on('error', (error) =>
+  inner.on('error', (error: Error) =>
     outer.onerror?.call(
       receiver,
       Object.assign(new Event('error', { cancelable: true }), { message: error.message }) as ErrorEvent,

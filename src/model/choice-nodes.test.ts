@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { anyChoice, NODES } from '#testing/generators/any-choice.ts';
 import { nodesOf, renameNodes } from './choice-nodes.ts';
@@ -16,8 +16,8 @@ const mentioned = (choice: Choice) =>
       .filter((word) => NODES.includes(word)),
   );
 
-test('the nodes that a choice names are those in its text', () => {
-  fc.assert(
+test('the nodes that a choice names are those in its text', async () => {
+  await fc.assert(
     fc.property(anyChoice, (choice) => {
       expect(new Set(nodesOf(choice))).toEqual(mentioned(choice));
     }),
@@ -25,8 +25,8 @@ test('the nodes that a choice names are those in its text', () => {
   );
 });
 
-test('renaming nodes and renaming them back restores the choice', () => {
-  fc.assert(
+test('renaming nodes and renaming them back restores the choice', async () => {
+  await fc.assert(
     fc.property(anyChoice, fc.shuffledSubarray(NODES, { minLength: NODES.length }), (choice, names) => {
       const there = renameNodes(choice, (id) => names[NODES.indexOf(id)]!);
       expect(nodesOf(there)).toEqual(nodesOf(choice).map((id) => names[NODES.indexOf(id)]));
@@ -36,8 +36,8 @@ test('renaming nodes and renaming them back restores the choice', () => {
   );
 });
 
-test('removing a node removes every mention of it and leaves other choices unchanged', () => {
-  fc.assert(
+test('removing a node removes every mention of it and leaves other choices unchanged', async () => {
+  await fc.assert(
     fc.property(anyChoice, node, (choice, gone) => {
       const left = choiceWithout(choice, gone);
       if (mentioned(choice).has(gone)) expect(left === null || !mentioned(left).has(gone)).toBe(true);

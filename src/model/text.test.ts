@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { anyChoice } from '#testing/generators/any-choice.ts';
 import type { Choice } from './choice.ts';
@@ -9,8 +9,8 @@ function sorted(value: Choice): Choice {
   return 'links' in value ? { ...value, links: [...value.links].sort() } : value;
 }
 
-test('parsing a printed choice returns the same choice', () => {
-  fc.assert(
+test('parsing a printed choice returns the same choice', async () => {
+  await fc.assert(
     fc.property(anyChoice, (value) => {
       expect(sorted(parse(print(value)))).toEqual(sorted(value));
     }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { VECTORS_ABSENT, vectors } from '#testing/real-systems/vectors.ts';
 import { rebalanced } from './balance.ts';
@@ -38,8 +38,8 @@ function fewestMoves(shards: readonly (string | null)[], groups: readonly string
 }
 
 describe("the shard controller's rebalancing", () => {
-  test('groups differ by at most one shard, and no other group has any', () => {
-    fc.assert(
+  test('groups differ by at most one shard, and no other group has any', async () => {
+    await fc.assert(
       fc.property(states, ({ shards, groups }) => {
         const after = rebalanced(shards, groups);
         expect(after).toHaveLength(shards.length);
@@ -50,8 +50,8 @@ describe("the shard controller's rebalancing", () => {
     );
   });
 
-  test('no balanced assignment moves fewer shards', () => {
-    fc.assert(
+  test('no balanced assignment moves fewer shards', async () => {
+    await fc.assert(
       fc.property(states, ({ shards, groups }) => {
         fc.pre(groups.length > 0);
         expect(moved(shards, rebalanced(shards, groups))).toBe(fewestMoves(shards, groups));
@@ -59,8 +59,8 @@ describe("the shard controller's rebalancing", () => {
     );
   });
 
-  test('the result does not depend on the order of the groups', () => {
-    fc.assert(
+  test('the result does not depend on the order of the groups', async () => {
+    await fc.assert(
       fc.property(
         states.chain(({ shards, groups }) =>
           fc.tuple(fc.constant(shards), fc.constant(groups), fc.shuffledSubarray(groups, { minLength: groups.length })),
@@ -72,8 +72,8 @@ describe("the shard controller's rebalancing", () => {
     );
   });
 
-  test('a balanced assignment is left unchanged', () => {
-    fc.assert(
+  test('a balanced assignment is left unchanged', async () => {
+    await fc.assert(
       fc.property(states, ({ shards, groups }) => {
         const once = rebalanced(shards, groups);
         expect(rebalanced(once, groups)).toEqual(once);

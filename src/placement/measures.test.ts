@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { Rng } from '#base/rng.ts';
 import { VECTORS_ABSENT, vectors } from '#testing/real-systems/vectors.ts';
@@ -90,9 +90,9 @@ describe('disruption', () => {
     expect(leastBetween(assigned('ab', [0, 1]), assigned('a', [-1, 0]))).toBe(1);
   });
 
-  test('the keys that moved are exactly those whose owners differ by name', () => {
+  test('the keys that moved are exactly those whose owners differ by name', async () => {
     const owners = fc.array(fc.integer({ min: -1, max: 2 }), { minLength: 20, maxLength: 20 });
-    fc.assert(
+    await fc.assert(
       fc.property(
         owners,
         owners,
@@ -144,11 +144,11 @@ describe('closed forms', () => {
     ]);
   });
 
-  test('the beta function matches known values, its symmetry and the binomial sum', () => {
+  test('the beta function matches known values, its symmetry and the binomial sum', async () => {
     expect(betaAtMost(0.3, 1, 1)).toBeCloseTo(0.3, 12);
     expect(betaAtMost(0.5, 2, 3)).toBeCloseTo(0.6875, 12);
     expect([betaAtMost(-1, 2, 2), betaAtMost(0, 2, 2), betaAtMost(1, 2, 2), betaAtMost(2, 2, 2)]).toEqual([0, 0, 1, 1]);
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.double({ min: 0.01, max: 0.99, noNaN: true }),
         fc.integer({ min: 1, max: 3000 }),

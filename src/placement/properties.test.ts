@@ -2,7 +2,7 @@
  * Tests what each scheme guarantees when members join and leave, and what all schemes guarantee about lookups.
  * @module-tag slow
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { Rng } from '#base/rng.ts';
 import { built } from './build.ts';
@@ -99,8 +99,8 @@ const few = STREWN.slice(0, 300);
 const some = few.slice(0, 20);
 
 describe('rendezvous', () => {
-  test('a leave or failure moves no other member’s keys, and a join moves keys only to the new member', () => {
-    fc.assert(
+  test('a leave or failure moves no other member’s keys, and a join moves keys only to the new member', async () => {
+    await fc.assert(
       fc.property(weighted, fc.nat(), (members, pick) => {
         const gone = members[pick % members.length]!;
         const rest = members.filter((one) => one !== gone);
@@ -114,8 +114,8 @@ describe('rendezvous', () => {
     );
   });
 
-  test('raising a weight moves keys only to that member', () => {
-    fc.assert(
+  test('raising a weight moves keys only to that member', async () => {
+    await fc.assert(
       fc.property(weighted, fc.nat(), (members, pick) => {
         const heavier = members.map((one, i) =>
           i === pick % members.length ? { ...one, weight: one.weight * 1.5 } : one,
@@ -128,8 +128,8 @@ describe('rendezvous', () => {
     );
   });
 
-  test('owners do not depend on the order of the members', () => {
-    fc.assert(
+  test('owners do not depend on the order of the members', async () => {
+    await fc.assert(
       fc.property(weighted, (members) => {
         const back = members.toReversed();
         const [one, other] = [members, back].map((list) =>

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { built } from './build.ts';
 import { ring } from './schemes/karger.ts';
@@ -32,9 +32,9 @@ describe('spreading copies', () => {
     expect(spread(nodes, 5, zone, (owner) => owner.slice(0, 4))).toEqual(['A r1', 'B r1', 'A r2', 'B r2', 'A r1 x']);
   });
 
-  test('picks as many distinct owners and domains as possible', () => {
+  test('picks as many distinct owners and domains as possible', async () => {
     const owner = fc.tuple(fc.integer({ min: 0, max: 2 }), fc.integer({ min: 0, max: 2 }));
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.uniqueArray(fc.tuple(owner, fc.nat(50)), { selector: String }),
         fc.integer({ min: 0, max: 8 }),
@@ -69,8 +69,8 @@ describe('HDFS', () => {
     expect(hdfsCopies(['1a', '1b', '1c'], 3, first)).toEqual(['1a', '1b', '1c']);
   });
 
-  test('puts at most (count - 1) / racks + 2 copies on one rack', () => {
-    fc.assert(
+  test('puts at most (count - 1) / racks + 2 copies on one rack', async () => {
+    await fc.assert(
       fc.property(
         fc.uniqueArray(fc.tuple(fc.integer({ min: 0, max: 3 }), fc.nat(50)), { minLength: 1, selector: String }),
         fc.integer({ min: 1, max: 9 }),
@@ -137,9 +137,9 @@ describe('a ring', () => {
   });
 });
 
-test('replicasOf ends its walk early, but chooses the same replicas as the whole walk would', () => {
+test('replicasOf ends its walk early, but chooses the same replicas as the whole walk would', async () => {
   const locations = fc.array(fc.constantFrom('a 1', 'a 2', 'b 1', 'b 2', 'c 1'), { minLength: 1, maxLength: 20 });
-  fc.assert(
+  await fc.assert(
     fc.property(locations, fc.integer({ min: 1, max: 6 }), (all, count) => {
       const members = all.map((one, i) => member(`n${i}`, { zone: zone(one), rack: one, up: i % 5 !== 1 }));
       const placement = built(ring, members, { points: 2 });

@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 /**
  * Compares major and minor numbers only. The `semver` package is not available before the installation.
  * @param {string} version
- * @param {string} range alternatives such as `^20.19.0` and `>=22`, separated by `||`
+ * @param {string} range alternatives such as `^24.3.0` and `>=26`, separated by `||`
  */
 export function satisfies(version, range) {
   const [major = 0, minor = 0] = version.split('.').map(Number);

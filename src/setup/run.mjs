@@ -3,13 +3,13 @@
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { ensureDependencies } from './dependencies.mjs';
-import { registerTypeScript } from './typescript.mjs';
+import { prepareForSources } from './sources.mjs';
 
 const [program, ...parameters] = process.argv.slice(2);
 try {
   if (program === undefined) throw new Error('Name the program to run');
   ensureDependencies();
-  await registerTypeScript();
+  prepareForSources();
   process.argv.splice(1, process.argv.length - 1, resolve(program), ...parameters);
 } catch (error) {
   console.error(error instanceof Error ? error.message : error);

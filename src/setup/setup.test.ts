@@ -36,11 +36,11 @@ test.each([
   expect(difference({ a: { optional: true, ...fields } }, {}, { os: 'linux', cpu: 'x64', libc: 'glibc' })).toBe(why);
 });
 
-test.each(['12.22.9', '18.20.8', '20.18.3', '21.7.3', '22.11.0'])('Node %s is refused', (version) => {
+test.each(['12.22.9', '18.20.8', '20.20.2', '24.0.0', '25.9.0'])('Node %s is refused', (version) => {
   expect(findNodeProblem(version)).toContain(`but this is Node ${version}`);
 });
 
-test.each(['20.19.0', '22.12.0', '24.0.0', '26.0.0'])('the lab and its dependencies accept Node %s', (version) => {
+test.each(['26.0.0', '28.0.0'])('the lab and its dependencies accept Node %s', (version) => {
   expect(findNodeProblem(version)).toBeNull();
   const { packages } = JSON.parse(readFileSync(join(root, 'node_modules/.package-lock.json'), 'utf8'));
   const refusing = Object.keys(packages).filter((path) => !satisfies(version, packages[path].engines?.node ?? '>=0'));

@@ -22,7 +22,9 @@ try {
   if (warning !== null) console.warn(warning);
   const publicUrl = parsePublicUrl(process.env['LAB_PUBLIC_URL']);
   ensureDependencies();
-  const served = (await ensureSite(publicUrl)) && (await tool('vite', ['preview', ...process.argv.slice(2)])).ok;
+  // Without the flag, Vite would refuse a second `npm start` instead of taking the next free port.
+  const preview = ['preview', '--bypass-lock', ...process.argv.slice(2)];
+  const served = (await ensureSite(publicUrl)) && (await tool('vite', preview)).ok;
   process.exitCode = served ? 0 : 1;
 } catch (error) {
   console.error(error instanceof Error ? error.message : error);

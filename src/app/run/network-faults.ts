@@ -1,6 +1,5 @@
 /** The lasting faults of a world's network and clocks, whoever set them. Cuts and stopped nodes are not among them. */
 import { rosterOf } from '#app/plugins/plugin-view.ts';
-import { groupBy } from '#base/maps.ts';
 import type { Choice } from '#model/choice.ts';
 import type { PacketId } from '#model/ids.ts';
 import type { NodeId } from '#model/protocol.ts';
@@ -55,7 +54,7 @@ function latencyFaultsIn(setup: Setup, world: World): readonly NetworkFault[] {
 function groupsWith(setup: Setup, world: World, field: keyof Link): readonly (readonly [LinkGroup, Link])[] {
   const { links } = world;
   const faulty = Object.keys(links).filter((id) => Boolean(links[id]![field]));
-  return [...groupBy(faulty, (id) => String(links[id]![field])).values()].flatMap((ids) =>
+  return [...Map.groupBy(faulty, (id) => String(links[id]![field])).values()].flatMap((ids) =>
     groupLinks(rosterOf(setup, world), ids).map((group) => [group, links[ids[0]!]!] as const),
   );
 }

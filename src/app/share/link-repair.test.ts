@@ -1,5 +1,5 @@
 import { readdirSync, readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { DAMAGE, wrap } from '#testing/generators/damaged-links.ts';
 import { findUnreadParts } from './link-parts.ts';
@@ -87,7 +87,7 @@ test('no frozen link is changed, or has an unread part', { tags: 'slow' }, () =>
   expect(links.flatMap((link) => findUnreadParts(link))).toEqual([]);
 });
 
-test('repairing any address again and again settles, so the page cannot loop', () => {
+test('repairing any address again and again settles, so the page cannot loop', async () => {
   const unit = fc.constantFrom(
     ...'#/?&=%. >)(。键\\'.split(''),
     's=5.',
@@ -102,7 +102,7 @@ test('repairing any address again and again settles, so the page cannot loop', (
     '1',
   );
   const repair = (hash: string): string => new URL(repairLink(hash), SITE).hash;
-  fc.assert(
+  await fc.assert(
     fc.property(fc.string({ unit, maxLength: 20, size: 'max' }), (text) => {
       let hash = `#${text}`;
       for (let round = 0; round < 8; round++) hash = repair(hash);

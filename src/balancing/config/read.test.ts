@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { sweep } from '#testing/vitest/sweep.ts';
 import { describe, expect, test } from 'vitest';
 import { MAX_CONFIG_BYTES } from '#balancing/limits.ts';
@@ -272,12 +272,12 @@ describe('properties', () => {
     fc.record({ weight: fc.integer({ min: 1, max: 256 }), down: fc.boolean(), maxConnections: fc.nat(999) }),
     { minLength: 1, maxLength: 6 },
   );
-  const layout = fc.infiniteStream(fc.nat(99));
+  const layout = fc.iterator(fc.nat(99), { minLength: Infinity });
 
-  sweep(['nginx', 'haproxy'])('the layout of a generated %s file does not change its pool', (product) => {
-    fc.assert(
+  sweep(['nginx', 'haproxy'])('the layout of a generated %s file does not change its pool', async (product) => {
+    await fc.assert(
       fc.property(servers, layout, (list, choices) => {
-        const oneOf = (...options: string[]): string => options[choices.next().value % options.length]!;
+        const oneOf = (...options: string[]): string => options[choices.next().value! % options.length]!;
         const isNginx = product === 'nginx';
         const gap = (): string => (isNginx ? oneOf(' ', '\t', '\r\n', ' # server x; } "\n') : oneOf(' ', '\t', '   '));
         const end = (): string =>
@@ -302,36 +302,40 @@ describe('properties', () => {
     );
   });
 
-  test('a damaged file gives either pools that can pick, or a mistake in one of its lines', { tags: 'slow' }, () => {
-    const insertion = fc.oneof(
-      fc.constantFrom('', ';', '{', '}', '"', "'", '\\', '\n', '#', '$', '0', ' constructor ', '\n__proto__ '),
-      fc.string({ unit: 'binary', maxLength: 3 }),
-    );
-    const edits = fc.array(fc.record({ at: fc.nat(), removed: fc.nat(12), inserted: insertion }), {
-      minLength: 1,
-      maxLength: 3,
-    });
-    fc.assert(
-      fc.property(fc.constantFrom(...FILES), edits, (file, list) => {
-        const text = list.reduce(
-          (before, { at, removed, inserted }) =>
-            before.slice(0, at % before.length) + inserted + before.slice((at % before.length) + removed),
-          file,
-        );
-        const lines: (number | null)[] = [];
-        try {
-          for (const parsed of readConfig(text).pools) {
-            expect(firstPicks(parsed.pool, 3)).toHaveLength(3);
-            lines.push(...parsed.notModelled().map(({ line }) => line));
+  test(
+    'a damaged file gives either pools that can pick, or a mistake in one of its lines',
+    { tags: 'slow' },
+    async () => {
+      const insertion = fc.oneof(
+        fc.constantFrom('', ';', '{', '}', '"', "'", '\\', '\n', '#', '$', '0', ' constructor ', '\n__proto__ '),
+        fc.string({ unit: 'binary', maxLength: 3 }),
+      );
+      const edits = fc.array(fc.record({ at: fc.nat(), removed: fc.nat(12), inserted: insertion }), {
+        minLength: 1,
+        maxLength: 3,
+      });
+      await fc.assert(
+        fc.property(fc.constantFrom(...FILES), edits, (file, list) => {
+          const text = list.reduce(
+            (before, { at, removed, inserted }) =>
+              before.slice(0, at % before.length) + inserted + before.slice((at % before.length) + removed),
+            file,
+          );
+          const lines: (number | null)[] = [];
+          try {
+            for (const parsed of readConfig(text).pools) {
+              expect(firstPicks(parsed.pool, 3)).toHaveLength(3);
+              lines.push(...parsed.notModelled().map(({ line }) => line));
+            }
+          } catch (error) {
+            if (!(error instanceof ConfigError)) throw error;
+            lines.push(error.line);
           }
-        } catch (error) {
-          if (!(error instanceof ConfigError)) throw error;
-          lines.push(error.line);
-        }
-        const count = text.split(/\r\n|[\r\n\u2028\u2029]/).length;
-        expect(lines.filter((line) => line !== null && !(line >= 1 && line <= count))).toEqual([]);
-      }),
-      { numRuns: 300 },
-    );
-  });
+          const count = text.split(/\r\n|[\r\n\u2028\u2029]/).length;
+          expect(lines.filter((line) => line !== null && !(line >= 1 && line <= count))).toEqual([]);
+        }),
+        { numRuns: 300 },
+      );
+    },
+  );
 });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { ToySpace, type Toy } from '#testing/toy-protocols/toy-space.ts';
 import { StateGraph } from './graph.ts';
@@ -135,9 +135,9 @@ function hasFairLoop({ edges, unfair = [] }: Toy, first: string): boolean {
 test(
   'a lasso is found exactly if there is a fair loop, and a partial graph never contradicts the full one',
   { tags: 'slow' },
-  () => {
+  async () => {
     const seen = { lasso: 0, none: 0, part: 0 };
-    fc.assert(
+    await fc.assert(
       fc.property(drawnAtRandom, ({ edges, unfair, most }) => {
         const drawn: Toy = {
           first: ['0'],

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { Bags } from './bag.ts';
 import { Interner } from './intern.ts';
@@ -26,9 +26,9 @@ describe('an interner', () => {
   });
 });
 
-test('a memo is a map of pairs', () => {
+test('a memo is a map of pairs', async () => {
   const pairs = fc.array(fc.tuple(fc.nat(40), fc.nat(40), fc.nat()), { maxLength: 2_000 });
-  fc.assert(
+  await fc.assert(
     fc.property(pairs, (entries) => {
       const memo = new Memo(4);
       const map = new Map<string, number>();
@@ -43,9 +43,9 @@ test('a memo is a map of pairs', () => {
 });
 
 describe('lists', () => {
-  test('are equal exactly if their items are', () => {
+  test('are equal exactly if their items are', async () => {
     const lists = new Lists(() => null);
-    fc.assert(
+    await fc.assert(
       fc.property(items, items, (a, b) => {
         expect(lists.id(a) === lists.id(b)).toBe(a.join() === b.join());
         expect(lists.toArray(lists.id(a))).toEqual(a);
@@ -56,9 +56,9 @@ describe('lists', () => {
 });
 
 describe('bags of messages', () => {
-  test('a bag contains what was added minus what was removed, in any order', () => {
+  test('a bag contains what was added minus what was removed, in any order', async () => {
     const bags = new Bags(null);
-    fc.assert(
+    await fc.assert(
       fc.property(items, fc.array(fc.nat(7), { maxLength: 4 }), (before, added) => {
         const taken = before[0] ?? null;
         const after = [...before.slice(1), ...added].toSorted((x, y) => x - y);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { ELSEWHERE, Origins } from './ranks.ts';
 
@@ -10,8 +10,8 @@ const levels = fc.uniqueArray(
   { selector: ({ rank, successor }) => `${rank} ${successor}`, maxLength: 80, size: 'max' },
 );
 
-test('each worker learns the ranks of its states among all origins', () => {
-  fc.assert(
+test('each worker learns the ranks of its states among all origins', async () => {
+  await fc.assert(
     fc.property(fc.array(levels, { maxLength: 3 }), (all) => {
       const workers = Array.from({ length: WORKERS }, () => new Origins());
       let first = 0;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { ToySpace, type Toy, type ToyEdge } from '#testing/toy-protocols/toy-space.ts';
 import { ActorSpace } from './actors.ts';
@@ -77,9 +77,9 @@ function reachable({ edges }: Toy): number {
 }
 
 describe('breadth first', () => {
-  test('the trace of a violation is a shortest one', () => {
+  test('the trace of a violation is a shortest one', async () => {
     expect(trace(searched(new ToySpace(DETOURS)))).toEqual(['cut', 'end']);
-    fc.assert(
+    await fc.assert(
       fc.property(toys, (toy) => {
         const search = searched(new ToySpace(toy));
         const least = shortest(toy);
@@ -113,8 +113,8 @@ describe('breadth first', () => {
 });
 
 describe('in every order', () => {
-  test('all states and all violations are found', () => {
-    fc.assert(
+  test('all states and all violations are found', async () => {
+    await fc.assert(
       fc.property(toys, fc.constantFrom('breadth', 'depth'), (toy, order) => {
         const search = searched(new ToySpace(toy), { order, all: true });
         expect(search.progress()).toMatchObject({ distinct: reachable(toy), end: 'all', frontier: 0 });
@@ -157,8 +157,8 @@ describe('in every order', () => {
 
   test.each(['breadth', 'depth'] as const)(
     '%s: the search finds everything within the depth bound and nothing beyond it',
-    (order) => {
-      fc.assert(
+    async (order) => {
+      await fc.assert(
         fc.property(toys, fc.integer({ min: 1, max: 5 }), (toy, depth) => {
           const progress = searched(new ToySpace(toy), {
             order,

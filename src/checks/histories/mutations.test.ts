@@ -2,7 +2,7 @@
  * Damaged histories in every format must end in a verdict or in a one-line TextError, and never in another exception.
  * @module-tag slow
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { runToEnd } from '#base/run-to-end.ts';
 import { TextError } from '#model/sentence.ts';
@@ -106,10 +106,10 @@ function check(text: string): void {
   runToEnd(answering(read, {}, { configurations: 1_000 }));
 }
 
-test.each(Object.entries(SAMPLES))('%s with random damage', (_, samples) => {
+test.each(Object.entries(SAMPLES))('%s with random damage', async (_, samples) => {
   for (const sample of samples) check(sample);
   const counts = { checked: 0, refused: 0 };
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.constantFrom(...samples),
       fc.array(mutation, { minLength: 1, maxLength: 2 }),

@@ -1,5 +1,5 @@
 /** The lab reads the common styles of description, and never contradicts the result in a Porcupine page on a guess. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { assumed, checkText, pagePartition, porcupinePage, suggested } from '#testing/histories/histories.ts';
 import type { Question } from './question.ts';
@@ -117,7 +117,7 @@ function findOrders(
 test(
   'the verdict is that of an exhaustive search, or unknown if the test has another initial value',
   { tags: 'slow' },
-  () => {
+  async () => {
     const call = fc.record<Call>({
       f: fc.constantFrom('get', 'put', 'append'),
       value: fc.constantFrom('', 'a', 'b', 'ab'),
@@ -141,6 +141,6 @@ test(
       const verdict = all.flat().some(({ f }) => f === 'get') ? passed : 'unknown';
       expect(initial === '' ? [verdict] : [verdict, 'unknown']).toContain(verdictOf(porcupinePage(...partitions)));
     });
-    fc.assert(property, { numRuns: 1_000 });
+    await fc.assert(property, { numRuns: 1_000 });
   },
 );

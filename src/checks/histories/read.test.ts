@@ -1,6 +1,6 @@
 /** Reads every published history completely, and checks that each kind of bad input gets a one-line error. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { TextError } from '#model/sentence.ts';
 import type { HistoryEvent } from './event.ts';
@@ -345,7 +345,7 @@ test.each<[string, string]>([
   );
 });
 
-test('a mutated text is either read or rejected with a message', { tags: 'slow' }, () => {
+test('a mutated text is either read or rejected with a message', { tags: 'slow' }, async () => {
   const texts = [
     `; one\n[${GOOD}, #{:a "b\\n" [1 2.5 \\c]}\n${GOOD}]`,
     'INFO jepsen.util - 3\t:invoke\t:cas\t[1 2]\nINFO jepsen.util - 3\t:info\t:cas\t:timed-out\n',
@@ -360,7 +360,7 @@ test('a mutated text is either read or rejected with a message', { tags: 'slow' 
     ),
   });
   let refused = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(fc.constantFrom(...texts), fc.array(change, { minLength: 1, maxLength: 3 }), (text, changes) => {
       const changed = changes.reduce(
         (so, { at, gone, put }) => so.slice(0, at * so.length) + put + so.slice(at * so.length + gone),

@@ -1,5 +1,4 @@
 /** Finds the parts of `value` that a model does not use: the results of updates, and the arguments of reads and locks. */
-import { groupBy } from '#base/maps.ts';
 import { sameValue, valueKey } from '#checks/linearizability/model.ts';
 import { isPair } from '#checks/linearizability/models/registers.ts';
 import type { Operation } from '#checks/linearizability/pairing.ts';
@@ -27,7 +26,7 @@ export function isAcknowledged({ f, asked, answered, key = null }: Operation): b
 /** The successful updates, by name. */
 export function updatesByName(operations: readonly Operation[]): ReadonlyMap<string, readonly Operation[]> {
   const updates = operations.filter(({ outcome, f }) => outcome === 'ok' && !OBSERVERS.has(f));
-  return groupBy(updates, ({ f }) => f);
+  return Map.groupBy(updates, ({ f }) => f);
 }
 
 /** `name` is the field that holds the results. */

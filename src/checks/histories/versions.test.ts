@@ -1,5 +1,5 @@
 /** The histories of MIT 6.5840's key-value labs, and those of Jepsen's etcd test. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { assumed, checkText, porcupine, serial, suggested } from '#testing/histories/histories.ts';
 
@@ -87,7 +87,7 @@ describe('versioned-key-value', () => {
     expect([1, 7].map((version) => checkText(returning(version)).checkResult.verdict)).toEqual([true, 'unknown']);
   });
 
-  test('concurrent histories get the verdict of a search through all orders', { tags: 'slow' }, () => {
+  test('concurrent histories get the verdict of a search through all orders', { tags: 'slow' }, async () => {
     type Timed = { readonly exchange: Exchange; readonly Start: number; readonly End: number };
     const fits = (left: readonly Timed[], value: string, version: number): boolean =>
       left.length === 0 ||
@@ -111,7 +111,7 @@ describe('versioned-key-value', () => {
       .tuple(exchange, fc.nat(6), fc.nat(6))
       .map(([one, Start, length]) => ({ exchange: one, Start, End: Start + length }));
     const verdicts: boolean[] = [];
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(timed, { minLength: 2, maxLength: 5 }), (all) => {
         const history = all.map(({ exchange: one, ...times }, ClientId) => ({
           ClientId,

@@ -1,5 +1,5 @@
 /** Tests that any written history is read back unchanged. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Plain } from '#model/protocol.ts';
 import type { HistoryEvent } from './event.ts';
@@ -56,8 +56,8 @@ function withSingletons(value: Plain): Plain {
 test.each([
   ['EDN', historyToEdn],
   ['JSON', historyToJson],
-])('%s is read as it was written', { tags: 'slow' }, (_, write) => {
-  fc.assert(
+])('%s is read as it was written', { tags: 'slow' }, async (_, write) => {
+  await fc.assert(
     fc.property(events, (history) => {
       const lines = [...write(history)];
       expect(lines).toHaveLength(history.length);

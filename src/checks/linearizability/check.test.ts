@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { HistoryEvent } from '#checks/histories/event.ts';
 import type { Plain } from '#model/protocol.ts';
@@ -237,8 +237,8 @@ test('a transaction joins the keys that it touches, and starts from the values o
   });
 });
 
-test('the merged order respects real time and the order of each key', () => {
-  fc.assert(
+test('the merged order respects real time and the order of each key', async () => {
+  await fc.assert(
     fc.property(fc.nat(), (seed) => {
       const { order, operations } = check(store(seed, 8, 80, 4, 0), keyValue);
       const placed = order!.map((place) => operations[place]!);

@@ -4,7 +4,7 @@ import type { HistoryEvent } from '#checks/histories/event.ts';
 import type { Plain } from '#model/protocol.ts';
 import { SAMPLES } from '#testing/histories/model-samples.ts';
 import { sweep } from '#testing/vitest/sweep.ts';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { check } from './check.ts';
 import type { Model } from './model.ts';
 import { MODELS, modelNamed } from './models/models.ts';
@@ -98,9 +98,9 @@ test('every model has a sample', () => {
   expect(Object.keys(SAMPLES)).toEqual(MODELS.map(({ name }) => name));
 });
 
-sweep(Object.keys(SAMPLES))('%s: a correct object’s history has an order, and that order is valid', (name) => {
+sweep(Object.keys(SAMPLES))('%s: a correct object’s history has an order, and that order is valid', async (name) => {
   const model = modelNamed(name)!;
-  fc.assert(
+  await fc.assert(
     fc.property(fc.integer(), (seed) => {
       const { verdict, order, operations, firstBad } = check(history(name, seed), model);
       expect([verdict, firstBad]).toEqual([true, null]);
@@ -139,10 +139,10 @@ sweep(Object.keys(SAMPLES))('%s: a faulty object is caught', (name) => {
 
 sweep(Object.keys(SAMPLES))(
   '%s: the verdict, first wrong operation and preceding states match the reference check',
-  (name) => {
+  async (name) => {
     const model = modelNamed(name)!;
     let wrong = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(), (seed) => {
         const events = garbled(history(name, seed, { operations: 7, lost: 5 }, seed % 2 === 0), new Rng(seed));
         const operations = kept(model, events);

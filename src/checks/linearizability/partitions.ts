@@ -3,7 +3,6 @@
  * 1990, locality; Horn and Kroening, Faster linearizability checking via P-compositionality, 2015).
  */
 import { canonical } from '#base/fingerprint.ts';
-import { groupBy } from '#base/maps.ts';
 import type { Model } from './model.ts';
 import type { Operation } from './pairing.ts';
 
@@ -13,7 +12,7 @@ export function partitions(model: Model, operations: readonly Operation[]): read
     model.touches === undefined
       ? ({ key }: Operation) => canonical(key)
       : joined((operation) => model.touches!(operation), operations);
-  return [...groupBy(operations.keys(), (place) => nameOf(operations[place]!)).values()];
+  return [...Map.groupBy(operations.keys(), (place) => nameOf(operations[place]!)).values()];
 }
 
 /** Objects that any operation uses together form one part, which is named after one of them. */

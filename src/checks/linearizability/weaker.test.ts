@@ -1,5 +1,5 @@
 import { existsSync, readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { Rng } from '#base/rng.ts';
 import type { HistoryEvent } from '#checks/histories/event.ts';
@@ -97,9 +97,9 @@ function lagging(seed: number): readonly HistoryEvent[] {
 test(
   'sequential consistency matches the reference check, and stronger models imply weaker ones',
   { tags: 'slow' },
-  () => {
+  async () => {
     const seen = new Set<string>();
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(), (seed) => {
         const events = lagging(seed);
         const operations = operationsOf(events);

@@ -7,7 +7,6 @@
  * The searches are exponential. A few dozen operations are decided immediately, and hundreds if they overlap little. If
  * the budget runs out, the result is 'unknown'.
  */
-import { groupBy } from '#base/maps.ts';
 import { runToEnd } from '#base/run-to-end.ts';
 import type { HistoryEvent } from '#checks/histories/event.ts';
 import { checking, DEFAULT_CONFIGURATIONS, type CheckOptions } from './check.ts';
@@ -99,7 +98,7 @@ function chainsOf(
   operations: readonly Operation[],
   places: Iterable<number> = operations.keys(),
 ): readonly (readonly number[])[] {
-  return [...groupBy(places, (place) => operations[place]!.process).values()];
+  return [...Map.groupBy(places, (place) => operations[place]!.process).values()];
 }
 
 function processesOf(operations: readonly Operation[]): readonly Operation['process'][] {

@@ -1,5 +1,5 @@
 /** Damaged, deep and oversized traces give a trace or a clear error, never an exception. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { foreignFormats } from '#app/site/exports/foreign.ts';
 import { fileKindOf } from '#app/site/files/files.ts';
@@ -62,7 +62,7 @@ test.each([
   ...Object.entries({ ITF, TLC, ETCD, RECORD }).map(
     ([name, value]) => [name, fc.oneof(mutatedJson(value), mutatedText(JSON.stringify(value)))] as const,
   ),
-])('mutated %s', { tags: 'slow' }, (_, texts) => {
+])('mutated %s', { tags: 'slow' }, async (_, texts) => {
   const property = fc.property(fc.array(texts, { minLength: 1, maxLength: 2 }), (chosen) => {
     fileKindOf(chosen[0]!);
     const reading = readTrace(
@@ -77,7 +77,7 @@ test.each([
       expect(events.every(({ lane, title }) => lanes[lane] !== undefined && typeof title === 'string')).toBe(true);
     for (const format of Object.values(foreignFormats)) expect([...format(reading.trace, 'en')]).not.toEqual([]);
   });
-  fc.assert(property, { numRuns: 120 });
+  await fc.assert(property, { numRuns: 120 });
 });
 
 test.each([

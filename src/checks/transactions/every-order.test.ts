@@ -1,5 +1,5 @@
 /** Compares the checker with a brute-force search over all orders, on small histories with arbitrary reads. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { runToEnd } from '#base/run-to-end.ts';
 import type { HistoryEvent } from '#checks/histories/event.ts';
@@ -139,10 +139,10 @@ test.each<readonly [Workload, ConsistencyModel]>([
 ])(
   '%s, %s: a history is invalid exactly when no order explains its reads',
   { tags: 'slow' },
-  (workload, consistency) => {
+  async (workload, consistency) => {
     // Anomalies that registers hide are searched for only under models that require a total order.
     const isWhole = workload === 'list-append' || consistency !== 'snapshot-isolation';
-    fc.assert(
+    await fc.assert(
       fc.property(drawn, (plan) => {
         const transactions = made(workload, plan);
         const { verdict } = runToEnd(checkingTransactions(eventsOf(transactions), workload, consistency));

@@ -1,5 +1,4 @@
 /** Adds real-time order and process order: which transactions ended before others began. */
-import { groupBy } from '#base/maps.ts';
 import { EDGE, type Dependencies, type Order } from './dependency-graph.ts';
 import { SLICE, type Transaction } from './transaction.ts';
 
@@ -11,7 +10,7 @@ export function* addingOrders(
 ): Generator<void, void> {
   if (order === 'data') return;
   const live = [...transactions.keys()].filter((at) => transactions[at]!.outcome !== 'fail');
-  const processes = groupBy(live, (at) => transactions[at]!.process);
+  const processes = Map.groupBy(live, (at) => transactions[at]!.process);
   for (const own of processes.values()) yield* addingOrder(dependencies, transactions, own, EDGE.process);
   if (order === 'realtime') yield* addingOrder(dependencies, transactions, live, EDGE.realtime);
 }

@@ -2,7 +2,7 @@
  * Histories of a serial store always pass, and a read that misses a write is always caught.
  * @module-tag slow
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { runToEnd } from '#base/run-to-end.ts';
 import type { HistoryEvent } from '#checks/histories/event.ts';
@@ -23,8 +23,8 @@ const simulation = fc.record<TransactionSimulation>({
 const check = (events: readonly HistoryEvent[], workload: Workload) =>
   runToEnd(checkingTransactions(events, workload, 'strict-serializable'));
 
-test('histories of a serial store have no anomalies', () => {
-  fc.assert(
+test('histories of a serial store have no anomalies', async () => {
+  await fc.assert(
     fc.property(simulation, (made) => {
       const { verdict, counts } = check(simulatedTransactions(made), made.workload);
       expect([verdict, counts]).toEqual([true, []]);
@@ -61,8 +61,8 @@ function withStaleRead(events: readonly HistoryEvent[], workload: Workload): rea
   return null;
 }
 
-test('one read that misses a write is found', () => {
-  fc.assert(
+test('one read that misses a write is found', async () => {
+  await fc.assert(
     fc.property(simulation, (made) => {
       const events = withStaleRead(simulatedTransactions(made), made.workload);
       fc.pre(events !== null);

@@ -2,7 +2,7 @@
  * Tests two nodes on an unreliable network. Each end must receive a prefix of one connection's messages, or learn of
  * the loss.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { ConnectionTable, LIMITS, type Frame } from './connections.ts';
 
@@ -139,10 +139,10 @@ function happen(pair: Pair, what: typeof happening extends fc.Arbitrary<infer T>
 test(
   'each connection delivers a prefix of one peer connection’s messages, in order and without duplicates',
   { tags: 'slow' },
-  () => {
+  async () => {
     let words = 0;
     let losses = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(happening, { minLength: 10, maxLength: 150, size: 'max' }), (all) => {
         const pair = new Pair();
         for (const what of all) happen(pair, what);
@@ -164,8 +164,8 @@ test(
   },
 );
 
-test('once the network recovers, every message arrives or the connection is reported as lost', () => {
-  fc.assert(
+test('once the network recovers, every message arrives or the connection is reported as lost', async () => {
+  await fc.assert(
     fc.property(fc.array(happening, { minLength: 5, maxLength: 60, size: 'max' }), (all) => {
       const pair = new Pair();
       for (const what of all) happen(pair, what);

@@ -2,7 +2,7 @@
 import { spawnSync } from 'node:child_process';
 import { tmpdir } from 'node:os';
 import { fileURLToPath } from 'node:url';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, expect, test, vi } from 'vitest';
 import { completeSettings } from '#kernel/initial-world.ts';
 import type { Plain } from '#model/protocol.ts';
@@ -191,9 +191,9 @@ test('zab: reads follow a barrier command and get the same replies', async () =>
 
 test('keys and values of any JSON type round-trip', async () => {
   const { answers } = await alone();
-  const sampled = fc.sample(fc.tuple(fc.jsonValue(), fc.jsonValue()), {
+  const sampled = (await fc.sample(fc.tuple(fc.jsonValue(), fc.jsonValue()), {
     numRuns: 40,
-  }) as unknown as readonly (readonly [Plain, Plain])[];
+  })) as unknown as readonly (readonly [Plain, Plain])[];
   const odd = [
     ['a b\u00a0c', ' d\ne '],
     ['__proto__', 0],

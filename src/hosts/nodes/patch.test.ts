@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { patchMaker, patchApplier, objectsIn, type Patch } from './patch.ts';
 
@@ -104,15 +104,15 @@ function print(part: unknown): string {
 }
 
 describe('a patch', () => {
-  test('turns any value into any other', { tags: 'slow' }, () => {
-    fc.assert(
+  test('turns any value into any other', { tags: 'slow' }, async () => {
+    await fc.assert(
       fc.property(value, value, (previous, next) => expectSame(cross(previous, next).is, next)),
       { numRuns: 500 },
     );
   });
 
-  test('reproduces edits and shares everything that did not change', { tags: 'slow' }, () => {
-    fc.assert(
+  test('reproduces edits and shares everything that did not change', { tags: 'slow' }, async () => {
+    await fc.assert(
       fc.property(value, edits, (previous, changes) => {
         const next = altered(previous, changes);
         const { was, is } = cross(previous, next);
@@ -123,8 +123,8 @@ describe('a patch', () => {
     );
   });
 
-  test('refers to objects from the request instead of sending them back', { tags: 'slow' }, () => {
-    fc.assert(
+  test('refers to objects from the request instead of sending them back', { tags: 'slow' }, async () => {
+    await fc.assert(
       fc.property(value, plain, edits, (previous, message, changes) => {
         const next = altered({ previous, last: [message], all: { message } }, changes);
         const { is, given } = cross({ previous }, next, { message });
@@ -137,8 +137,8 @@ describe('a patch', () => {
     );
   });
 
-  test('is null if nothing changed', () => {
-    fc.assert(
+  test('is null if nothing changed', async () => {
+    await fc.assert(
       fc.property(plain, (same) => {
         expect(patchMaker(null)(same, structuredClone(same))).toBeNull();
       }),
@@ -176,8 +176,8 @@ describe('a patch', () => {
   });
 });
 
-test('a structured clone has the same objects in the same order', () => {
-  fc.assert(
+test('a structured clone has the same objects in the same order', async () => {
+  await fc.assert(
     fc.property(value, (any) => {
       const twice = [any, { any }];
       expectSame(objectsIn(structuredClone(twice)), objectsIn(twice));

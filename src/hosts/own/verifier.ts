@@ -41,7 +41,9 @@ let idle: WorkerLike | null = null;
 export function warmVerifier(): void {
   if (idle !== null) return;
   const worker = spawnJob('verify');
-  worker.onerror = () => void (idle === worker && (idle = null));
+  worker.onerror = () => {
+    if (idle === worker) idle = null;
+  };
   idle = worker;
 }
 

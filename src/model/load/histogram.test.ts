@@ -1,10 +1,10 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { EMPTY_HISTOGRAM, histogramOf, mergeHistograms, percentile, summarise } from './histogram.ts';
 
-test('merged histograms give percentiles that are exact below 2,048 ms and within 0.1% above', () => {
+test('merged histograms give percentiles that are exact below 2,048 ms and within 0.1% above', async () => {
   const latencies = fc.array(fc.oneof(fc.nat(3_000), fc.nat(3_600_000)), { minLength: 1, maxLength: 200 });
-  fc.assert(
+  await fc.assert(
     fc.property(latencies, latencies, fc.integer({ min: 1, max: 100 }), (a, b, percent) => {
       const all = [...a, ...b].sort((x, y) => x - y);
       const merged = mergeHistograms([histogramOf(a), EMPTY_HISTOGRAM, histogramOf(b)]);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { VECTORS_ABSENT, vectors } from '#testing/real-systems/vectors.ts';
 import { TWEMPROXY_HASHES } from './twemproxy.ts';
@@ -43,7 +43,7 @@ function input(text: string): Uint8Array {
   return kind === 'hex' ? unhex(rest) : kind === 'sanity' ? sanity(Number(rest)) : utf8(rest);
 }
 
-test('UTF-8 encoding matches TextEncoder, including lone surrogates', () => {
+test('UTF-8 encoding matches TextEncoder, including lone surrogates', async () => {
   const text = fc
     .array(
       fc.oneof(
@@ -52,7 +52,7 @@ test('UTF-8 encoding matches TextEncoder, including lone surrogates', () => {
       ),
     )
     .map((parts) => parts.join(''));
-  fc.assert(
+  await fc.assert(
     fc.property(text, (some) => {
       expect(hex(bytesOf(some))).toBe(hex(new TextEncoder().encode(some)));
     }),

@@ -2,7 +2,7 @@
  * Tests the placement tool's statistics for every scheme, and their caching.
  * @module-tag slow
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { member } from '#placement/placement.ts';
 import { SCHEMES } from '#placement/schemes/schemes.ts';
@@ -105,8 +105,8 @@ const working = SCHEMES.filter(({ id }) => id !== 'seed-ring');
 
 test.each(working)(
   '$id: the statistics count every request once, at the member that the placement names',
-  ({ id: scheme, onFailure }) => {
-    fc.assert(
+  async ({ id: scheme, onFailure }) => {
+    await fc.assert(
       fc.property(
         fc.constantFrom(...keyPlans),
         fc.integer({ min: 1, max: 6 }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { built } from '#placement/build.ts';
 import { balancedDirectory, dealShards, directory, type DirectoryPlacement } from './directory.ts';
@@ -58,8 +58,8 @@ describe('a load-aware directory', () => {
       owners: loads.map((_, shard) => 'abcdexy'[seed[shard]!]!),
     }));
 
-  test('never raises the maximum load, and stops only when the loads are close or no move helps', () => {
-    fc.assert(
+  test('never raises the maximum load, and stops only when the loads are close or no move helps', async () => {
+    await fc.assert(
       fc.property(cases, ({ loads, members, owners, threshold }) => {
         const { owners: table, moves } = balancedDirectory(owners, loads, members, threshold, Infinity);
         const after = loadsOf(table, loads, members.length);
@@ -77,8 +77,8 @@ describe('a load-aware directory', () => {
     );
   });
 
-  test('replaying the moves reproduces the table', () => {
-    fc.assert(
+  test('replaying the moves reproduces the table', async () => {
+    await fc.assert(
       fc.property(cases, ({ loads, members, owners, threshold }) => {
         const { owners: table, moves } = balancedDirectory(owners, loads, members, threshold, Infinity);
         const replayed = [...owners];

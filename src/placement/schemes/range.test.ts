@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { built } from '#placement/build.ts';
 import { member } from '#placement/placement.ts';
@@ -17,8 +17,8 @@ function counts(bounds: readonly string[], keys: readonly string[]): readonly nu
 }
 
 describe('ranges', () => {
-  test('every key falls into the range between its bounds', () => {
-    fc.assert(
+  test('every key falls into the range between its bounds', async () => {
+    await fc.assert(
       fc.property(
         fc.uniqueArray(fc.string({ minLength: 1, maxLength: 3 }), { maxLength: 20 }),
         fc.string({ maxLength: 3 }),
@@ -31,8 +31,8 @@ describe('ranges', () => {
     );
   });
 
-  test('after a split no range exceeds the limit, unless all its keys are equal', () => {
-    fc.assert(
+  test('after a split no range exceeds the limit, unless all its keys are equal', async () => {
+    await fc.assert(
       fc.property(many, fc.integer({ min: 1, max: 10 }), (keys, most) => {
         const { bounds, owners } = split({ bounds: [''], owners: ['a'] }, sortedOf(keys), most);
         expect(bounds).toEqual([...new Set(sortedOf(bounds))]);
@@ -51,8 +51,8 @@ describe('ranges', () => {
     expect(split(ONE_RANGE, ['a', 'a', 'a', 'a', 'a'], 4).bounds).toEqual(['']);
   });
 
-  test('after a merge no two neighbours are below the threshold, and the larger one determines the owner', () => {
-    fc.assert(
+  test('after a merge no two neighbours are below the threshold, and the larger one determines the owner', async () => {
+    await fc.assert(
       fc.property(many, fc.integer({ min: 1, max: 4 }), fc.integer({ min: 1, max: 20 }), (keys, most, least) => {
         const sorted = sortedOf(keys);
         const found = counts(mergeSmallRanges(split(ONE_RANGE, sorted, most), sorted, least).bounds, keys);
@@ -67,8 +67,8 @@ describe('ranges', () => {
     });
   });
 
-  test('members differ by at most one range, and keys in unsplit ranges do not move', () => {
-    fc.assert(
+  test('members differ by at most one range, and keys in unsplit ranges do not move', async () => {
+    await fc.assert(
       fc.property(many, many, (before, more) => {
         const was = rebalanceRanges(ONE_RANGE, before, GROUPS, 5, 2);
         const is = rebalanceRanges(was, [...before, ...more], GROUPS, 5, 2);

@@ -1,5 +1,5 @@
 /** Tests what all ring schemes guarantee for any members and keys. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { bounded, capacities } from './bounded.ts';
 import { built } from '#placement/build.ts';
@@ -63,8 +63,8 @@ describe.each(family)('%s', (_, scheme, settings) => {
   test(
     'a walk lists every member once, and the lookup ends at the member that serves the key',
     { tags: 'slow' },
-    () => {
-      fc.assert(
+    async () => {
+      await fc.assert(
         fc.property(company(weighed, fc.boolean()), (members) => {
           // Bounded loads depend on the existing keys.
           const placement = built(scheme, members, settings, { keys: keys.slice(0, 10), before: null });
@@ -88,8 +88,8 @@ describe.each(family)('%s', (_, scheme, settings) => {
     },
   );
 
-  test('the figure has one arc per point, at ascending fractions of a turn', { tags: 'slow' }, () => {
-    fc.assert(
+  test('the figure has one arc per point, at ascending fractions of a turn', { tags: 'slow' }, async () => {
+    await fc.assert(
       fc.property(company(weighed), (members) => {
         const placement = built(scheme, members, settings);
         const { figure } = placement;
@@ -135,26 +135,30 @@ const independent: readonly (readonly [
 ).map(([scheme, settings, weights]) => [scheme.id, scheme, settings, weights] as const);
 
 describe.each(independent)('%s', (_, scheme, settings, weights) => {
-  test('a join moves keys only to the new member, and a leave moves only the leaver’s keys', { tags: 'slow' }, () => {
-    fc.assert(
-      fc.property(company(weights), fc.nat(), (members, which) => {
-        const one = members[which % members.length]!;
-        const others = members.filter((other) => other !== one);
-        if (others.length === 0) return;
-        const few = built(scheme, others, settings);
-        const given = (before: Placement): RebalanceInput => ({ keys, before });
-        const many = built(scheme, [...others, one], settings, given(few));
-        const back = built(scheme, others, settings, given(many));
-        const [before, joined, left] = [few, many, back].map(owners);
-        expect(keys.filter((_key, i) => before![i] !== joined![i] && joined![i] !== one.id)).toEqual([]);
-        expect(keys.filter((_key, i) => joined![i] !== left![i] && joined![i] !== one.id)).toEqual([]);
-      }),
-      some,
-    );
-  });
+  test(
+    'a join moves keys only to the new member, and a leave moves only the leaver’s keys',
+    { tags: 'slow' },
+    async () => {
+      await fc.assert(
+        fc.property(company(weights), fc.nat(), (members, which) => {
+          const one = members[which % members.length]!;
+          const others = members.filter((other) => other !== one);
+          if (others.length === 0) return;
+          const few = built(scheme, others, settings);
+          const given = (before: Placement): RebalanceInput => ({ keys, before });
+          const many = built(scheme, [...others, one], settings, given(few));
+          const back = built(scheme, others, settings, given(many));
+          const [before, joined, left] = [few, many, back].map(owners);
+          expect(keys.filter((_key, i) => before![i] !== joined![i] && joined![i] !== one.id)).toEqual([]);
+          expect(keys.filter((_key, i) => joined![i] !== left![i] && joined![i] !== one.id)).toEqual([]);
+        }),
+        some,
+      );
+    },
+  );
 
-  test('a failure moves only the failed member’s keys', { tags: 'slow' }, () => {
-    fc.assert(
+  test('a failure moves only the failed member’s keys', { tags: 'slow' }, async () => {
+    await fc.assert(
       fc.property(company(weights), fc.nat(), (members, which) => {
         const failed = members.map((one, i) => (i === which % members.length ? { ...one, up: false } : one));
         const whole = built(scheme, members, settings, { keys, before: null });
@@ -182,8 +186,8 @@ test('envoy rescales its ring on a join, so keys also move between existing memb
 });
 
 describe('bounded loads', () => {
-  test('every key is placed, and no member exceeds (1 + ε) times its share, rounded up', () => {
-    fc.assert(
+  test('every key is placed, and no member exceeds (1 + ε) times its share, rounded up', async () => {
+    await fc.assert(
       fc.property(
         company(weighed, fc.boolean()),
         fc.integer({ min: 1, max: 200 }),
@@ -234,8 +238,8 @@ describe('Dynamo’s third strategy', () => {
   test(
     'a join takes ⌊Q / (S + 1)⌋ partitions, a leave reassigns only the leaver’s, and nothing else moves (§6.2)',
     { tags: 'slow' },
-    () => {
-      fc.assert(
+    async () => {
+      await fc.assert(
         fc.property(
           fc.integer({ min: 1, max: 12 }),
           fc.integer({ min: 16, max: 100 }),
@@ -291,8 +295,8 @@ describe('points', () => {
   const place = fc.tuple(fc.constantFrom(0, 1, 7, 0xffff_ffff), fc.constantFrom(0, 1, 0xffff_ffff));
   const number = ([high, low]: readonly [number, number]) => (BigInt(high) << 32n) | BigInt(low);
 
-  test('are searched like a sorted list of integers, with ties in insertion order', () => {
-    fc.assert(
+  test('are searched like a sorted list of integers, with ties in insertion order', async () => {
+    await fc.assert(
       fc.property(fc.array(place, { maxLength: 12 }), place, (places, key) => {
         const points = new Points(places.length);
         for (const [owner, [high, low]] of places.entries()) points.put(high, low, owner);

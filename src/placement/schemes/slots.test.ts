@@ -1,5 +1,5 @@
 /** Tests the table-based schemes against published values and their own guarantees. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { VECTORS_ABSENT, vectors } from '#testing/real-systems/vectors.ts';
 import { built } from '#placement/build.ts';
@@ -22,8 +22,8 @@ const bucketOf = (key: bigint, buckets: number): number =>
 const sizes = (table: ArrayLike<number>, count: number): readonly number[] =>
   Array.from({ length: count }, (_, i) => Array.from(table).filter((owner) => owner === i).length);
 
-test('the 64-bit modulo matches BigInt', () => {
-  fc.assert(
+test('the 64-bit modulo matches BigInt', async () => {
+  await fc.assert(
     fc.property(fc.bigInt({ min: 0n, max: 2n ** 64n - 1n }), fc.integer({ min: 1, max: 2 ** 31 - 1 }), (value, n) => {
       expect(modulo(Number(value >> 32n) | 0, Number(value & 0xffff_ffffn) | 0, n)).toBe(Number(value % BigInt(n)));
     }),
@@ -42,21 +42,21 @@ describe('jump', () => {
     return b;
   }
 
-  test('the version with 32-bit halves matches the paper’s code', () => {
-    fc.assert(
+  test('the version with 32-bit halves matches the paper’s code', async () => {
+    await fc.assert(
       fc.property(fc.bigInt({ min: 0n, max: 2n ** 64n - 1n }), fc.integer({ min: 1, max: 100_000 }), (key, buckets) => {
         expect(bucketOf(key, buckets)).toBe(reference(key, buckets));
       }),
     );
   });
 
-  test('it also matches when the sum carries into the upper half, which happens once in 2^32 keys', () => {
+  test('it also matches when the sum carries into the upper half, which happens once in 2^32 keys', async () => {
     // The lower half whose product is 2^32 − 1.
     let inverse = 1n;
     for (let i = 0; i < 5; i += 1) inverse = BigInt.asUintN(32, inverse * (2n - 2862933555777941757n * inverse));
     const low = BigInt.asUintN(32, -inverse);
     expect(BigInt.asUintN(32, low * 2862933555777941757n)).toBe(0xffff_ffffn);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.bigInt({ min: 0n, max: 2n ** 32n - 1n }), (high) => {
         for (const buckets of [2, 1000, 1_000_000_000])
           expect(bucketOf((high << 32n) | low, buckets)).toBe(reference((high << 32n) | low, buckets));
@@ -88,8 +88,8 @@ describe('jump', () => {
       expect(numbered(Number(buckets)).assign([key!])[0]).toBe(Number(bucket));
   });
 
-  test('with one more bucket a key stays or moves to the last one', () => {
-    fc.assert(
+  test('with one more bucket a key stays or moves to the last one', async () => {
+    await fc.assert(
       fc.property(fc.bigInt({ min: 0n, max: 2n ** 64n - 1n }), fc.integer({ min: 1, max: 5000 }), (key, buckets) => {
         expect([bucketOf(key, buckets), buckets]).toContain(bucketOf(key, buckets + 1));
       }),
@@ -164,8 +164,8 @@ describe('Maglev', () => {
     ]);
   });
 
-  test('members’ slots differ by at most one', () => {
-    fc.assert(
+  test('members’ slots differ by at most one', async () => {
+    await fc.assert(
       fc.property(
         fc.integer({ min: 1, max: 40 }),
         fc.constantFrom(2, 3, 7, 251, 1009),
@@ -282,11 +282,11 @@ describe('Kafka', () => {
 });
 
 describe('modulo', () => {
-  test('MD5 modulo n is Python’s int(md5(key), 16) % n', () => {
+  test('MD5 modulo n is Python’s int(md5(key), 16) % n', async () => {
     expect([seedShard('key', 100), seedShard('key', 101), seedShard('hello', 100), seedShard('a', 3)]).toEqual([
       61, 78, 94, 1,
     ]);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.string(), fc.integer({ min: 1, max: 100_000 }), (key, n) => {
         const digest = built(seedMd5, nodes(1)).lookup(key)[0]!.with['value'] as string;
         expect(seedShard(key, n)).toBe(Number(BigInt(digest) % BigInt(n)));

@@ -2,7 +2,7 @@
  * Checks by replay that the lab, which decides from a run's state alone, excuses a failure only by a fault or setting
  * that it depends on. The runs are the scenarios of every subject, with one more fault, setting or switched-off rule.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Plain, Setting } from '#model/protocol.ts';
@@ -37,18 +37,21 @@ function lastFailureIn(plugin: ProtocolPlugin, run: TimedRun): number {
 }
 
 /** Calls `check` with runs that end shortly after their last failure, at the time `failsAt`. */
-function forFailingRuns(plugin: ProtocolPlugin, check: (run: TimedRun, failsAt: number, seed: number) => void): void {
+async function forFailingRuns(
+  plugin: ProtocolPlugin,
+  check: (run: TimedRun, failsAt: number, seed: number) => void,
+): Promise<void> {
   const presets = plugin.scenarios.filter(({ violates }) => violates !== null);
   const candidates = fc.oneof(
     { weight: 3, arbitrary: fc.constantFrom(...(presets.length > 0 ? presets : plugin.scenarios)) },
     { weight: 1, arbitrary: fc.constantFrom(...plugin.scenarios) },
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.noBias(candidates), fc.noBias(fc.nat()), (preset, seed) => {
       const failsAt = lastFailureIn(plugin, preset);
       check({ scenario: preset.scenario, until: failsAt + 100 }, failsAt, seed);
     }),
-    { numRuns: RUNS_PER_SUBJECT, endOnFailure: true, includeErrorInReport: true },
+    { numRuns: RUNS_PER_SUBJECT, endOnFailure: true },
   );
 }
 
@@ -63,7 +66,7 @@ const subjectsFor = (check: Parameters<typeof isSampled>[1]) => subjects.filter(
 
 sweep(subjectsFor('undone fault'))('%s: a fault that loses nothing excuses nothing', async (_name, load) => {
   const plugin = await load();
-  forFailingRuns(plugin, (run, failsAt, seed) => {
+  await forFailingRuns(plugin, (run, failsAt, seed) => {
     const { faulty, plain } = withUndoneFault(run, failsAt, seed);
     const violated = failuresOf(plugin, plain).flatMap(({ name, state }) => (state === 'violated' ? [name] : []));
     const excused = failuresOf(plugin, faulty).filter(
@@ -83,7 +86,7 @@ sweep(subjectsFor('random fault'))(
   '%s: a failure that remains without a fault is not excused by it',
   async (_name, load) => {
     const plugin = await load();
-    forFailingRuns(plugin, (run, failsAt, seed) => {
+    await forFailingRuns(plugin, (run, failsAt, seed) => {
       const faulty = withRandomFault(run, failsAt, seed);
       expect(falseExcuses(plugin, faulty).map(describeFailure), planOf(faulty)).toEqual([]);
     });
@@ -93,9 +96,10 @@ sweep(subjectsFor('random fault'))(
 const SLOW = { tags: 'slow' } as const;
 
 /** Up to `count` different items, chosen with the seed of the property tests. */
-function someOf<T>(items: readonly T[], count: number): readonly T[] {
+async function someOf<T>(items: readonly T[], count: number): Promise<readonly T[]> {
   const length = Math.min(count, items.length);
-  return fc.sample(fc.noBias(fc.shuffledSubarray([...items], { minLength: length, maxLength: length })), 1)[0]!;
+  const subsets = fc.shuffledSubarray([...items], { minLength: length, maxLength: length });
+  return (await fc.sample(fc.noBias(subsets), { numRuns: 1 }))[0]!;
 }
 
 /** The run up to shortly after its first violation; none if it has no violation. */
@@ -108,7 +112,7 @@ function untilViolation(plugin: ProtocolPlugin, run: TimedRun) {
 /** Runs that violate a property because a rule is off. Random tests make up for a lack of such scenarios. */
 async function runsWithoutRule(plugin: ProtocolPlugin, count: number) {
   const presets = plugin.scenarios.filter(({ violates, scenario }) => violates !== null && scenario.off.length > 0);
-  const runs = someOf(presets, count).flatMap((preset) => untilViolation(plugin, preset));
+  const runs = (await someOf(presets, count)).flatMap((preset) => untilViolation(plugin, preset));
   const randomTest = await plugin.randomTests();
   for (let seed = 0; runs.length < count && seed < 4 * count; seed++)
     runs.push(...untilViolation(plugin, randomTest(seed, [plugin.rules[seed % plugin.rules.length]!.id])));
@@ -123,8 +127,9 @@ test.each(losing)('%s: a loss of data does not excuse a violation that happens a
   // With all rules on, nothing but the run's state shows that the disk is a bystander.
   const intact = plugin.scenarios.filter(({ violates, scenario }) => violates !== null && scenario.off.length === 0);
   const runs = [...intact.flatMap((preset) => untilViolation(plugin, preset)), ...(await runsWithoutRule(plugin, 3))];
-  const cases = runs.flatMap((run) => someOf(run.scenario.servers, 5).map((server) => ({ run, server })));
-  const seeds = fc.sample(fc.noBias(fc.nat()), cases.length);
+  const servers = await Promise.all(runs.map((run) => someOf(run.scenario.servers, 5)));
+  const cases = runs.flatMap((run, index) => servers[index]!.map((server) => ({ run, server })));
+  const seeds = await fc.sample(fc.noBias(fc.nat()), { numRuns: cases.length });
   for (const [index, { run, server }] of cases.entries()) {
     const { faulty, plain } = withDataLoss(run, run.failsAt, server, seeds[index]!);
     const hidden = hiddenViolations(plugin, faulty, () => failuresOf(plugin, plain));
@@ -168,7 +173,7 @@ test.each(bySetting)('%s: a setting does not excuse a violation that happens wit
       }));
     }),
   );
-  for (const { run, changed } of someOf(cases, count)) {
+  for (const { run, changed } of await someOf(cases, count)) {
     const hidden = hiddenViolations(plugin, changed, () => failuresOf(plugin, run));
     expect(hidden.map(describeFailure), planOf(changed)).toEqual([]);
   }
@@ -179,6 +184,6 @@ const byRule = sample('excused rules', exempting, { oneIn: 4 });
 test.each(byRule)('%s: a setting does not excuse what a switched-off rule causes', SLOW, async (name, load) => {
   const plugin = await load();
   const runs = plugin.scenarios.flatMap((preset) => plugin.rules.map(({ id }) => withChange(preset, { off: [id] })));
-  for (const run of someOf(runs, RUNS_WITH_OWN_EXEMPTIONS[name]!))
+  for (const run of await someOf(runs, RUNS_WITH_OWN_EXEMPTIONS[name]!))
     expect(excusedByMistake(plugin, run).map(describeFailure), planOf(run)).toEqual([]);
 });

@@ -2,7 +2,7 @@
  * The premise that the deadlines of Raft, Paxos, Multi-Paxos and ZAB share: when they run, and when they do not.
  * @module-tag slow
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { ScenarioParts } from '#app/share/scenario.ts';
 import { leaderOf } from '#kernel/plan.ts';
@@ -98,14 +98,14 @@ describe.each([
     expect(violatedBy(ignoring(plugin, vote), plan, 3 * seconds)).toEqual([property]);
   });
 
-  test('violates nothing after any actions of the page', () => {
+  test('violates nothing after any actions of the page', async () => {
     const steps = fc.array(fc.tuple(fc.integer({ min: 0, max: 3_000 }), action), { minLength: 2, maxLength: 7 });
     const holds = fc.property(steps, fc.nat(999), (faults, seed) => {
       const requests = [[1_500, `request c1 ${write} 1`] as const, [3_000, `request c2>n2 ${write} 2`] as const];
       const lines = [...faults, ...requests].toSorted(([a], [b]) => a - b).map(([at, line]) => `${at}ms ${line}`);
       expect(violatedBy(plugin, lines.join('; '), seconds + 2, { seed })).toEqual([]);
     });
-    fc.assert(holds, { numRuns: 12 });
+    await fc.assert(holds, { numRuns: 12 });
   });
 });
 

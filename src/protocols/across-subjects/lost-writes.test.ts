@@ -2,7 +2,7 @@
  * The three subjects that can lose an acknowledged write share one definition of that.
  * @module-tag slow
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { Rng } from '#base/rng.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
@@ -114,29 +114,32 @@ function randomPlan({ servers, writes, commands }: Subject, rng: Rng): string {
   return lines.join('; ');
 }
 
-sweep(Object.entries(SUBJECTS))('%s lists the writes that a search of the world does not find', (_name, subject) => {
-  const seen = { lost: 0, kept: 0 };
-  fc.assert(
-    fc.property(fc.noBias(fc.nat()), (seed) => {
-      const rng = new Rng(seed);
-      const [plan, settings] = [randomPlan(subject, rng), rng.pick(subject.settings)];
-      const parts = { servers: subject.servers, clients: 1, settings };
-      const { record, lostWrites } = planOutcome(subject.plugin, plan, parts);
-      const { world } = record;
-      const servers = Object.keys(world.nodes).filter((id) => id !== 'c1');
-      const { leaders, operations } = record.report();
-      const newest = Object.values(leaders).at(-1) ?? 'n1';
-      for (const { op, command, outcome } of operations) {
-        if (outcome !== 'ok') continue;
-        const key = /key\d+/.exec(command)![0];
-        const isKept = isAnywhere(world, servers, key);
-        seen[isKept ? 'kept' : 'lost'] += 1;
-        // A write that the newest primary lacks may be listed although another copy is left.
-        if (isKept && subject.plugin !== multiPrimary && !isOnServer(world, newest, key)) continue;
-        expect(lostWrites.includes(op), `${command} with ${JSON.stringify(settings)} in ${plan}`).toBe(!isKept);
-      }
-    }),
-    { numRuns: 60, endOnFailure: true },
-  );
-  expect(Math.min(seen.lost, seen.kept)).toBeGreaterThan(5);
-});
+sweep(Object.entries(SUBJECTS))(
+  '%s lists the writes that a search of the world does not find',
+  async (_name, subject) => {
+    const seen = { lost: 0, kept: 0 };
+    await fc.assert(
+      fc.property(fc.noBias(fc.nat()), (seed) => {
+        const rng = new Rng(seed);
+        const [plan, settings] = [randomPlan(subject, rng), rng.pick(subject.settings)];
+        const parts = { servers: subject.servers, clients: 1, settings };
+        const { record, lostWrites } = planOutcome(subject.plugin, plan, parts);
+        const { world } = record;
+        const servers = Object.keys(world.nodes).filter((id) => id !== 'c1');
+        const { leaders, operations } = record.report();
+        const newest = Object.values(leaders).at(-1) ?? 'n1';
+        for (const { op, command, outcome } of operations) {
+          if (outcome !== 'ok') continue;
+          const key = /key\d+/.exec(command)![0];
+          const isKept = isAnywhere(world, servers, key);
+          seen[isKept ? 'kept' : 'lost'] += 1;
+          // A write that the newest primary lacks may be listed although another copy is left.
+          if (isKept && subject.plugin !== multiPrimary && !isOnServer(world, newest, key)) continue;
+          expect(lostWrites.includes(op), `${command} with ${JSON.stringify(settings)} in ${plan}`).toBe(!isKept);
+        }
+      }),
+      { numRuns: 60, endOnFailure: true },
+    );
+    expect(Math.min(seen.lost, seen.kept)).toBeGreaterThan(5);
+  },
+);

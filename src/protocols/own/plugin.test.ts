@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { tellRun } from '#app/narration/rounds/tell-run.ts';
 import { loadOwnPlugin } from '#hosts/own/load.ts';
@@ -19,11 +19,11 @@ function momentsOf(plugin: OwnPlugin, plan: string, until = 1_000) {
   return { scenario, moments: [...play(plugin.protocol, scenario, clockSchedulerUntil(scenario, until), Infinity)] };
 }
 
-test('keyValue in the sandbox computes the same as the store that the lab checks against', () => {
+test('keyValue in the sandbox computes the same as the store that the lab checks against', async () => {
   const word = fc.constantFrom('x', 'y', 'constructor', '__proto__');
   const op = fc.constantFrom('get', 'put', 'append', 'cas', 'delete');
   const command = fc.record({ op, key: word, value: word, old: word, new: word }) as fc.Arbitrary<KeyValueCommand>;
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(command), (commands) => {
       let data: KeyValueData = {};
       for (const one of commands) {

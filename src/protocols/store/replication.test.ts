@@ -2,7 +2,7 @@
  * How long replication takes: disks, distances, reads that bypass the log, and transfers of the leadership.
  * @module-tag slow
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { assembleNew } from '#app/share/start-problem.ts';
 import { RunRecord } from '#library/record.ts';
@@ -47,7 +47,7 @@ const reasonsOf = (config: Config, plan: string) =>
   );
 
 describe('durable writes', () => {
-  sweep(DURABLE)('with %s, none is faster than an fsync plus the round trip to the copies', (replication) => {
+  sweep(DURABLE)('with %s, none is faster than an fsync plus the round trip to the copies', async (replication) => {
     const designs = fc.record({
       copies: fc.integer({ min: replication === 'primary-sync' ? 2 : 1, max: 5 }),
       diskLatency: fc.integer({ min: 0, max: 40 }),
@@ -62,7 +62,7 @@ describe('durable writes', () => {
       expect(latencies.length).toBeGreaterThan(10);
       expect(Math.min(...latencies)).toBeGreaterThanOrEqual(design.diskLatency + roundTrip);
     });
-    fc.assert(holds, { numRuns: 6 });
+    await fc.assert(holds, { numRuns: 6 });
   });
 
   sweep([

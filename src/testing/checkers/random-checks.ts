@@ -1,5 +1,5 @@
 /** The checks that the random tests of every protocol must pass. Each protocol's own test file adds its assertions. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect } from 'vitest';
 import { canonical } from '#base/fingerprint.ts';
 import { withTornSteps } from '#checks/fuzz/torn.ts';
@@ -12,8 +12,8 @@ import { errorsIn, runAndCheck, type CheckResult } from '#testing/runs/run-and-c
 import { sweep } from '#testing/vitest/sweep.ts';
 
 /** Seeds that follow from the seed of the property tests. */
-export function sampleSeeds(count: number): readonly number[] {
-  return fc.sample(fc.integer({ min: 1, max: 1_000_000 }), count);
+export function sampleSeeds(count: number): Promise<readonly number[]> {
+  return fc.sample(fc.integer({ min: 1, max: 1_000_000 }), { numRuns: count });
 }
 
 export function consecutiveSeeds(count: number, first = 1): readonly number[] {

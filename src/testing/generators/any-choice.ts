@@ -1,5 +1,5 @@
 /** A choice of any kind, for property tests. */
-import fc, { type Arbitrary } from 'fast-check';
+import * as fc from 'fast-check';
 import type { Choice, ChoiceOf } from '#model/choice.ts';
 
 export const NODES = ['n1', 'n2', 'n9', 'c1'];
@@ -24,7 +24,7 @@ const lose = fc.nat(9);
 /** Everything but the type. */
 type Rest<T extends Choice['type']> = Omit<ChoiceOf<T>, 'type'>;
 
-const KINDS: { readonly [T in Choice['type']]: Arbitrary<Rest<T>> } = {
+const KINDS: { readonly [T in Choice['type']]: fc.Arbitrary<Rest<T>> } = {
   deliver: fc.record({ packet, cut, lose }, { requiredKeys: ['packet'] }),
   fire: fc.record({ node, timer: fc.constant('election'), cut, lose }, { requiredKeys: ['node', 'timer'] }),
   restart: fc.record({ node, disk: fc.constantFrom('empty', 'backup'), cut, lose }, { requiredKeys: ['node'] }),
@@ -65,6 +65,6 @@ const KINDS: { readonly [T in Choice['type']]: Arbitrary<Rest<T>> } = {
   plan: fc.constant({}),
 };
 
-export const anyChoice: Arbitrary<Choice> = fc.oneof(
+export const anyChoice: fc.Arbitrary<Choice> = fc.oneof(
   ...Object.entries(KINDS).map(([type, rest]) => rest.map((fields) => ({ type, ...fields }) as Choice)),
 );

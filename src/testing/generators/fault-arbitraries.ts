@@ -1,5 +1,5 @@
 /** fast-check generators of plan lines, for the property tests of protocols. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { parse } from '#model/text.ts';
 import type { Planned } from '#model/trace.ts';
 

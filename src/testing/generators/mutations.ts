@@ -1,5 +1,5 @@
 /** Damaged copies of valid input, for property tests of readers. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 const FRAGMENTS = [
   '',

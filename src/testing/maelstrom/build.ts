@@ -16,7 +16,7 @@ export async function builtLab(folder: string): Promise<string> {
       ssr: 'src/cli/main.ts',
       outDir: folder,
       emptyOutDir: false,
-      target: 'node20',
+      target: 'node26',
       rollupOptions: { output: { codeSplitting: false } },
     },
   });

@@ -1,5 +1,5 @@
 /** Vitest loads this before every test file, so that all property tests use the seed from `vitest.config.ts`. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { inject } from 'vitest';
 
 declare module 'vitest' {

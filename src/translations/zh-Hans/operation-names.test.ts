@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { operationStrings, type NamedOperation } from '#app/narration/verdicts/strings/en-operations.ts';
 import { translation } from './index.ts';
-import outdated from './outdated.json';
+import outdated from './outdated.json' with { type: 'json' };
 
 await translation.load([operationStrings.name]);
 const { named } = translation.translate(operationStrings.name, operationStrings.en) as typeof operationStrings.en;

@@ -13,7 +13,7 @@ import { isRecord } from '#translations/define.ts';
 import { nowOf } from '#ui/run/now.ts';
 import { describeMoment } from '#ui/run/panels/why/describe-moment.ts';
 import { translation } from './index.ts';
-import outdated from './outdated.json';
+import outdated from './outdated.json' with { type: 'json' };
 import { CHINESE } from './zh-text.ts';
 
 const EVENTS_PER_RUN = 300;

@@ -51,16 +51,16 @@ test('a log in an unknown format is parsed with the user’s expression', async 
   await openFiles(lab, [new File(['alice begins\nbob hears\nbob ends\n'], 'own.log')]);
   await expect.element(main.getByRole('heading', { name: 'Log format' })).toBeVisible();
   await main.getByRole('button', { name: 'Read the log' }).click();
-  await expect.element(main).toHaveTextContent('3 events on 2 lanes');
-  await expect.element(main).toHaveTextContent('Server log');
+  await expect.element(main).toMatchTextContent('3 events on 2 lanes');
+  await expect.element(main).toMatchTextContent('Server log');
 });
 
 test('logs with the same name open together, and the page says how they were read', async () => {
   const lab = await openLab();
   const log = (second: number): File => new File([`{"ts":171456480${second},"msg":"up"}\n`], 'etcd.log');
   await openFiles(lab, [log(2), log(1), log(3)]);
-  await expect.element(main).toHaveTextContent('3 events on 3 lanes');
-  await expect.element(main).toHaveTextContent('Several files are called etcd.log, so they were numbered');
+  await expect.element(main).toMatchTextContent('3 events on 3 lanes');
+  await expect.element(main).toMatchTextContent('Several files are called etcd.log, so they were numbered');
 });
 
 test('a scenario in an old format names the defaults that it keeps', async () => {
@@ -79,10 +79,10 @@ test('each step of an etcd trace shows the state of every server', async () => {
     event('1', 'BecomeLeader', 'StateLeader', 2),
   ].join('');
   await openFiles(lab, [new File([text], 'etcd.ndjson')]);
-  await expect.element(main).toHaveTextContent('3 events on 2 lanes');
+  await expect.element(main).toMatchTextContent('3 events on 2 lanes');
   (main.getByRole('slider', { name: 'Event' }).element() as HTMLElement).focus();
   await userEvent.keyboard('{End}');
-  await expect.element(main.getByRole('region', { name: 'Selected event' })).toHaveTextContent('role leader');
+  await expect.element(main.getByRole('region', { name: 'Selected event' })).toMatchTextContent('role leader');
 });
 
 test('setting an initial value checks the history again', async () => {
@@ -90,9 +90,9 @@ test('setting an initial value checks the history again', async () => {
   const line = (type: string, value: string): string =>
     `{:process 0 :type :${type} :f :get :key "x" :value ${value}}\n`;
   await openFiles(lab, [new File([line('invoke', 'nil'), line('ok', '0')], 'zero.edn')]);
-  await expect.element(main).toHaveTextContent('Not linearizable');
+  await expect.element(main).toMatchTextContent('Not linearizable');
   await main.getByRole('textbox', { name: 'Initial value' }).fill('0');
   await userEvent.keyboard('{Enter}');
-  await expect.element(main).not.toHaveTextContent('Not linearizable');
+  await expect.element(main).not.toMatchTextContent('Not linearizable');
   await expect.element(main.getByRole('textbox', { name: 'Initial value' })).toHaveValue('0');
 });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { createElement, Fragment, Suspense, use, type ReactNode } from 'react';
 import { createPortal, flushSync } from 'react-dom';
 import { createRoot, type Root } from 'react-dom/client';
@@ -54,7 +54,7 @@ describe.each(TRANSLATORS)('translated by $browser', ({ translate }) => {
   test('a paragraph shows its current text after any series of changes', async () => {
     const steps = fc.array(fc.tuple(fc.array(piece, { maxLength: 5 }), fc.boolean()));
     await fc.assert(
-      fc.asyncProperty(steps, async (changes) => {
+      fc.property(steps, async (changes) => {
         for (const [pieces, isTranslated] of changes) {
           expect(await show(...pieces.map(({ node }) => node))).toBe(pieces.map(({ text }) => text).join(''));
           expect(findStaleTexts(container)).toEqual([]);

@@ -28,8 +28,10 @@ export function progressAt({ progress }: GuideSnapshot, cursor: number): Progres
 export async function returnTo(lab: Lab, { moment, run, undoable }: GuideSnapshot): Promise<void> {
   const { branch, plugin, scenarioId, waypoints } = lab.store.getState();
   const position = moment.world.seq;
-  if (run.beginning !== branch.moments[0])
-    return void (await lab.openShared(plugin, { trace: run.trace, position, checksum: null }, scenarioId));
+  if (run.beginning !== branch.moments[0]) {
+    await lab.openShared(plugin, { trace: run.trace, position, checksum: null }, scenarioId);
+    return;
+  }
   // After a reload, actions from before the snapshot can be undone too, and those must stay.
   for (const { branch: then, length } of waypoints.past.slice(undoable))
     if (then.moments[0] === run.beginning && length > position) lab.undo();

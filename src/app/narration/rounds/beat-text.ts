@@ -1,7 +1,6 @@
 /** Puts the beats of one round into words. */
 import { rosterOf } from '#app/plugins/plugin-view.ts';
 import { displayWidth } from '#base/display-width.ts';
-import { groupBy } from '#base/maps.ts';
 import { countWords, joinSentences } from '#base/prose.ts';
 import type { Params } from '#model/protocol.ts';
 import { reaches } from '#model/reach.ts';
@@ -32,7 +31,7 @@ const hasDecisive = (beats: readonly Beat[]): boolean => beats.some(({ isDecisiv
 
 /** Words every group of beats, and chooses the `parts` that the round has room for. */
 function compose(voice: Voice, beats: readonly Beat[]) {
-  const groups = [...groupBy(beats, ({ key }) => key).values()].filter(
+  const groups = [...Map.groupBy(beats, ({ key }) => key).values()].filter(
     (group) => hasDecisive(group) || !isOvertaken(group.find(({ line }) => line.isReport) ?? group[0]!, beats),
   );
   const single = groups.map((group) => speak(voice, group));
@@ -90,7 +89,7 @@ function similarityOf({ first, isDecisive, name }: Spoken): string {
 
 /** Replaces one node's similar sentences by a single one, if their line has one. */
 function mergeSimilar(voice: Voice, all: readonly Spoken[]): readonly Spoken[] {
-  const merged = [...groupBy(all, similarityOf).values()].flatMap((similar) => {
+  const merged = [...Map.groupBy(all, similarityOf).values()].flatMap((similar) => {
     if (similar.length === 1) return similar;
     const beats = similar.flatMap((one) => one.beats);
     const group = groupOf(beats);
@@ -107,7 +106,7 @@ function summariseSimilar({ strings }: Voice, all: readonly Spoken[], told: Read
   const textsOf = (some: readonly Spoken[]): readonly string[] => [...new Set(some.map(({ text }) => text))];
   const shown = all.filter((spoken) => told.has(spoken));
   const isLong = countWords(joinSentences(textsOf(shown))) > MOST_WORDS;
-  const kinds = groupBy(all, similarityOf);
+  const kinds = Map.groupBy(all, similarityOf);
   return shown.flatMap((spoken) => {
     const similar = kinds.get(similarityOf(spoken))!;
     const repeats = similar.filter((one) => told.has(one));

@@ -3,7 +3,6 @@ import { isFaultOrRepair } from '#app/narration/rounds/narrator.ts';
 import type { Reading } from '#app/narration/rounds/reading.ts';
 import { valueText } from '#app/site/exports/events.ts';
 import { cutToColumns } from '#base/display-width.ts';
-import { groupBy } from '#base/maps.ts';
 import { firstSentence, joinSentences, withoutFullStop } from '#base/prose.ts';
 import { items } from '#base/sequence.ts';
 import { leaderOf } from '#kernel/plan.ts';
@@ -57,7 +56,7 @@ export function listSteps({ branch, cursor }: Position, reading: Reading): reado
     ({ client, invoked }) => !hasWorkload(moments[invoked.seq]!.world, client),
   );
   const run: Run = { branch, cursor, reading, moments, requests, hasLeader };
-  const byTitle = groupBy(requests, ({ client, command }) =>
+  const byTitle = Map.groupBy(requests, ({ client, command }) =>
     stepStrings[language].request(client, valueText(plugin, command)),
   );
   return [

@@ -1,10 +1,10 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { FIRST_WINDOW, moveWindow } from './strip-window.ts';
 
-test('after any jumps, the window holds the round, and 21 to 40 rounds if the run has that many', () => {
+test('after any jumps, the window holds the round, and 21 to 40 rounds if the run has that many', async () => {
   const jump = fc.tuple(fc.integer({ min: 1, max: 500 }), fc.nat(100));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(jump), (jumps) => {
       let window = FIRST_WINDOW;
       for (const [round, later] of jumps) {

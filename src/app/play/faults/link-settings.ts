@@ -2,7 +2,6 @@
 import { rosterOf } from '#app/plugins/plugin-view.ts';
 import type { Branch } from '#app/run/branch.ts';
 import { groupLinks, type LinkGroup } from '#app/run/link-groups.ts';
-import { groupBy } from '#base/maps.ts';
 import type { Choice, ChoiceOf } from '#model/choice.ts';
 import type { LinkId } from '#model/ids.ts';
 import { FIXED_LANGUAGE } from '#model/language.ts';
@@ -76,7 +75,7 @@ const keyOf = ({ links }: LinkGroup): string => links.toSorted().join();
 
 function groupsWith(setup: Setup, world: World, field: Field): readonly LinkGroup[] {
   const changed = Object.keys(world.links).filter((link) => world.links[link]![field] !== null);
-  const byValue = groupBy(changed, (link) => String(world.links[link]![field]));
+  const byValue = Map.groupBy(changed, (link) => String(world.links[link]![field]));
   return [...byValue.values()].flatMap((links) => groupLinks(rosterOf(setup, world), links));
 }
 

@@ -1,5 +1,5 @@
 /** Next round, Back, Play and the strip in a run with a guide. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { leaderAt } from '#app/learn/guide/names.ts';
 import { isolate } from '#kernel/partitions.ts';
@@ -232,7 +232,7 @@ test('the end stays reachable however the reader moves through a guide', SLOW, a
   };
   const names = fc.array(fc.constantFrom('on', 'on', 'strip', ...Object.keys(moves)), { minLength: 8, maxLength: 25 });
   await fc.assert(
-    fc.asyncProperty(fc.constantFrom('split-vote', 'lost-writes'), names, async (id, chosen) => {
+    fc.property(fc.constantFrom('split-vote', 'lost-writes'), names, async (id, chosen) => {
       const { lab } = await guided(id);
       for (const name of chosen) await Promise.resolve(moves[name]!(lab)).then(() => settled(lab));
       await atRest(lab);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { Density } from './density.ts';
 import { firstAfter, lastAt, Spans } from './spans.ts';
@@ -16,8 +16,8 @@ const intervals = fc
   });
 
 describe('spans', () => {
-  test('a window visits the overlapping items in order, however they were closed', { tags: 'slow' }, () => {
-    fc.assert(
+  test('a window visits the overlapping items in order, however they were closed', { tags: 'slow' }, async () => {
+    await fc.assert(
       fc.property(intervals, fc.nat(8_000), fc.nat(3_000), fc.boolean(), (all, from, length, late) => {
         const spans = new Spans<Interval>();
         for (const item of all) spans.push(item, item.start, late ? Infinity : item.end);
@@ -30,8 +30,8 @@ describe('spans', () => {
     );
   });
 
-  test('firstAfter finds the first later time', () => {
-    fc.assert(
+  test('firstAfter finds the first later time', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.nat(50)), fc.nat(60), (times, time) => {
         times.sort((a, b) => a - b);
         expect(firstAfter(times, time)).toBe(times.filter((other) => other <= time).length);
@@ -47,8 +47,8 @@ describe('spans', () => {
 });
 
 describe('density', () => {
-  test('every level counts every event once', { tags: 'slow' }, () => {
-    fc.assert(
+  test('every level counts every event once', { tags: 'slow' }, async () => {
+    await fc.assert(
       fc.property(fc.array(fc.nat(5_000), { maxLength: 60 }), fc.nat(15), (times, level) => {
         const density = new Density(1);
         for (const at of times) density.add(0, at);

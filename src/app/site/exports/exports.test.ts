@@ -1,5 +1,5 @@
 /** Tests every format on a small run with each kind of fault, and ShiViz's validity rules on many runs. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { readItf } from '#checks/traces/itf.ts';
 import { readTrace } from '#checks/traces/read.ts';
@@ -56,8 +56,8 @@ describe('shiviz', () => {
   test(
     'every export is valid and reads back with one event per moment and an arrow for each new causal link',
     { tags: 'slow' },
-    () => {
-      fc.assert(
+    async () => {
+      await fc.assert(
         fc.property(fc.nat(1_000), fc.subarray(SMALL.trim().split('\n'), { minLength: 0 }), (seed, plan) => {
           const scenario = { ...gossipScenario, seed, plan: parsePlan(plan.join('\n')) };
           const [, ...moments] = [...play(gossipPlugin.protocol, scenario, clockScheduler(scenario), 120)];

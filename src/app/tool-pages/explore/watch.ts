@@ -60,7 +60,10 @@ export async function watchFinding(
   { trace, property }: Pick<Finding, 'trace'> & Partial<Pick<Finding, 'property'>>,
 ): Promise<void> {
   const open = async () => (await lab.openShared(plugin, shared(plugin, trace, 0), null)) === null;
-  if (property !== undefined) return void (await guideThrough(lab, property, open));
+  if (property !== undefined) {
+    await guideThrough(lab, property, open);
+    return;
+  }
   await open();
   playOut(lab);
 }

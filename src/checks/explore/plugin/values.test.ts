@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { canonical } from '#base/fingerprint.ts';
 import { Values } from './values.ts';
@@ -29,9 +29,9 @@ function turned(part: unknown): unknown {
       );
 }
 
-test('values get the same id exactly if their canonical texts are equal', () => {
+test('values get the same id exactly if their canonical texts are equal', async () => {
   const values = new Values([]);
-  fc.assert(
+  await fc.assert(
     fc.property(value, value, (a, b) => {
       const id = values.id(a);
       expect(values.id(turned(a) as object)).toBe(id);
@@ -43,8 +43,8 @@ test('values get the same id exactly if their canonical texts are equal', () => 
   );
 });
 
-test('a hash depends only on the content, not on earlier values or key order', () => {
-  fc.assert(
+test('a hash depends only on the content, not on earlier values or key order', async () => {
+  await fc.assert(
     fc.property(value, value, (a, b) => {
       const [one, other] = [new Values([]), new Values([])];
       other.id(b);

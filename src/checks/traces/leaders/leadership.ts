@@ -1,6 +1,5 @@
 /** Works out who led and when from the logs of etcd, ZooKeeper or HashiCorp's Raft. */
 import { countWhile } from '#base/binary-search.ts';
-import { groupBy } from '#base/maps.ts';
 import type {
   Departure,
   Execution,
@@ -89,11 +88,11 @@ function buildCluster(
   leaders: readonly Leader[],
 ): Cluster {
   const laneOf = (event: number): number => log.events[event]!.lane;
-  const servers = { ...members, ...measureContinuity(log), lines: groupBy(log.events.keys(), laneOf) };
+  const servers = { ...members, ...measureContinuity(log), lines: Map.groupBy(log.events.keys(), laneOf) };
   const departures = new Map(leaders.flatMap(({ end }) => (end === null ? [] : [[end.event, end.cause]])));
   return {
     ...servers,
-    serverGaps: groupBy(findServerGaps(servers, departures), ({ event }) => laneOf(event)),
+    serverGaps: Map.groupBy(findServerGaps(servers, departures), ({ event }) => laneOf(event)),
     tenures: new Map(tenures.map((tenure) => [tenure.from, tenure])),
     failed: leaders.flatMap(({ election, tenure }) => (election.kind === 'no-quorum' ? tenure! : [])),
     ongoing: findOngoingCampaigns(log),

@@ -1,5 +1,4 @@
 /** Follows each server's role through its own lines. Events are given by their indices. */
-import { groupBy } from '#base/maps.ts';
 import type { Departure, Execution, LoggedRole, LoggedSystem } from '#checks/traces/trace.ts';
 import type { Report } from './reports.ts';
 
@@ -35,7 +34,7 @@ export function msBetween({ clock }: Execution, from: number, to: number): numbe
 /** The events of each lane that have a report. */
 export function reportsByLane({ reports, events }: ReportedLog): ReadonlyMap<number, readonly number[]> {
   const reported = [...reports.keys()].filter((event) => reports[event] !== null);
-  return groupBy(reported, (event) => events[event]!.lane);
+  return Map.groupBy(reported, (event) => events[event]!.lane);
 }
 
 /** Whether the first of two consecutive reports is from a process that is starting. */

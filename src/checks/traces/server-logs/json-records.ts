@@ -1,5 +1,4 @@
 /** Finds JSON records that are not alone on their lines: behind an unknown prefix, in an array, or indented as by `jq`. */
-import { groupBy } from '#base/maps.ts';
 import { readWriter } from '#checks/traces/leaders/reports.ts';
 import type { CollectedLine } from './collectors.ts';
 import { parseMessage, type Message } from './messages.ts';
@@ -46,11 +45,11 @@ function unwrap(line: string): Wrapped | null {
 /** The place of the word that names the server, or -1. It must agree with the member ids, if the records have any. */
 function findNameColumn(records: readonly Wrapped[]): number {
   const identified = records.filter(({ id }) => id !== undefined);
-  const members = groupBy(identified, ({ id }) => id).size;
+  const members = Map.groupBy(identified, ({ id }) => id).size;
   const counts = records[0]!.names.map((_, column) => {
-    const names = groupBy(records, (record) => record.names[column]);
-    const pairs = groupBy(identified, (record) => `${record.names[column]} ${record.id}`).size;
-    const agrees = pairs === members && groupBy(identified, (record) => record.names[column]).size === members;
+    const names = Map.groupBy(records, (record) => record.names[column]);
+    const pairs = Map.groupBy(identified, (record) => `${record.names[column]} ${record.id}`).size;
+    const agrees = pairs === members && Map.groupBy(identified, (record) => record.names[column]).size === members;
     const recurs = names.size < records.length || names.size === members;
     return agrees && recurs && !names.has(undefined) ? names.size : 0;
   });

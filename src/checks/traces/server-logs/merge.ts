@@ -1,5 +1,4 @@
 /** Merges the logs of several servers by timestamp. Each server's lines keep the order that they have in their file. */
-import { groupBy } from '#base/maps.ts';
 import type { Execution, LogClock, TraceEvent } from '#checks/traces/trace.ts';
 import type { TraceNote } from '#checks/traces/trace-note.ts';
 import { secondsOf, UNIX_EPOCH_SECONDS, type Timestamp } from './timestamps.ts';
@@ -53,7 +52,7 @@ interface Order {
 const MOST_DISPLACED_SHARE = 0.25;
 
 function orderByTime(events: readonly LogEvent[]): Order {
-  const streams = groupBy(events, ({ file, host }) => `${file} ${host}`);
+  const streams = Map.groupBy(events, ({ file, host }) => `${file} ${host}`);
   const times = events.flatMap(({ time }) => time ?? []);
   if (times.length === 0) return { ordered: events, notes: streams.size < 2 ? [] : [{ kind: 'no-time' }] };
   const { assumptions, notes } = assumptionsFor(times);

@@ -1,5 +1,4 @@
 /** Gives the logs of one member the same lane, such as the files that Kubernetes keeps for each start of a container. */
-import { groupBy } from '#base/maps.ts';
 import { findOwnName, readReport, readWriter } from '#checks/traces/leaders/reports.ts';
 import type { Execution, TraceEvent } from '#checks/traces/trace.ts';
 import type { TraceNote } from '#checks/traces/trace-note.ts';
@@ -23,7 +22,7 @@ export function joinMembers(execution: Execution): {
 } {
   const { lanes, events, clock } = execution;
   if (clock === undefined || lanes.length < 2) return { execution, notes: [] };
-  const all = [...groupBy(events, ({ lane }) => lane)].map(([lane, own]): Lane => ({
+  const all = [...Map.groupBy(events, ({ lane }) => lane)].map(([lane, own]): Lane => ({
     name: lanes[lane]!,
     ...identify(own.slice(0, SAMPLE_LINES)),
     fromMs: clock.times[own[0]!.at]!,
@@ -31,7 +30,7 @@ export function joinMembers(execution: Execution): {
   }));
   const names = [...lanes];
   const notes: TraceNote[] = [];
-  for (const [id, group] of groupBy(all, (lane) => lane.id ?? borrowId(lane, all))) {
+  for (const [id, group] of Map.groupBy(all, (lane) => lane.id ?? borrowId(lane, all))) {
     const overlaps = group.slice(1).some(({ fromMs }, at) => fromMs < group[at]!.toMs);
     if (id === undefined || group.length < 2 || overlaps) continue;
     const parts = group.map(({ name }) => name);

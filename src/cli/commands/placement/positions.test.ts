@@ -1,5 +1,5 @@
 /** @module-tag slow */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { EXERCISE_PLAN } from '#app/tool-pages/placement/examples.ts';
 import { applyChanges, openPlan, placement } from '#app/tool-pages/placement/placement-store.ts';
@@ -63,7 +63,7 @@ test('the library, the command line and a page’s link agree with a walk, throu
   const rings = fc
     .array(fc.constantFrom('A', 'B', 'C', 'D', 'E', null, null, null), { minLength: 3, maxLength: 40, size: 'max' })
     .filter((seats) => seats.includes('A') && seats.includes('B'));
-  const property = fc.asyncProperty(rings, fc.integer({ min: 1, max: 6 }), async (all, replicas) => {
+  const property = fc.property(rings, fc.integer({ min: 1, max: 6 }), async (all, replicas) => {
     const without = (gone: string): Seats => all.map((id) => (id === gone ? null : id));
     const walks = [without('A'), all, without('B')].map((seats) => walkFromEach(seats, replicas));
     const keys = all.map((_, at) => String(at));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Env } from '#model/protocol.ts';
 import { inForceFrom, isQuorum, membersAt } from './configuration.ts';
@@ -9,8 +9,8 @@ const all = ['n1', 'n2', 'n3', 'n4', 'n5'];
 const env = (...off: MultiPaxosRule[]): Env => ({ self: 'n1', servers: all, clients: [], config: { window: 3 }, off });
 const some = fc.subarray(all);
 
-test('any two quorums of the same members overlap', () => {
-  fc.assert(
+test('any two quorums of the same members overlap', async () => {
+  await fc.assert(
     fc.property(fc.subarray(all, { minLength: 1 }), some, some, (members, a, b) => {
       fc.pre(isQuorum(env(), members, a) && isQuorum(env(), members, b));
       expect(a.some((id) => b.includes(id) && members.includes(id))).toBe(true);
@@ -31,8 +31,8 @@ test('a change in slot s takes effect at s + WINDOW, unless the rule is off', ()
   expect(inForceFrom(env('reconfigure-at-window'), 7)).toBe(8);
 });
 
-test('slots return the stored values, except for compacted ones', () => {
-  fc.assert(
+test('slots return the stored values, except for compacted ones', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.tuple(fc.integer({ min: 1, max: 30 }), fc.nat())), fc.nat({ max: 30 }), (writes, base) => {
       const slots = writes.reduce((list, [slot, item]) => withSlot(list, slot, item), noSlots<number>());
       const compacted = compactedTo(slots, base);

@@ -10,7 +10,7 @@ import { play } from '#kernel/replay.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
 import { DEFAULT_NETWORK, type Scenario } from '#model/trace.ts';
 import type { World } from '#model/world.ts';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { createHash } from 'node:crypto';
 import { assert, expect, test } from 'vitest';
 import { multiPaxos } from '#protocols/multi-paxos/multi-paxos.ts';
@@ -100,8 +100,8 @@ class Witness {
   }
 }
 
-test('servers never diverge, and all catch up once the faults end', { tags: 'slow' }, () => {
-  fc.assert(
+test('servers never diverge, and all catch up once the faults end', { tags: 'slow' }, async () => {
+  await fc.assert(
     fc.property(fc.integer(), config, faults, (seed, settings, randomTest) => {
       const scenario = scenarioOf(seed, settings, randomTest);
       const witness = new Witness();

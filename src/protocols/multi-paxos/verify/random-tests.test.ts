@@ -18,7 +18,7 @@ import { VARIANTS } from '#protocols/multi-paxos/node/settings.ts';
 import { sweep } from '#testing/vitest/sweep.ts';
 import { randomPaxos } from './random-tests.ts';
 
-const SEEDS = sampleSeeds(45);
+const SEEDS = await sampleSeeds(45);
 const results = new Map<number, Pick<CheckResult, 'sighted'>>();
 
 /** Checks the random test of a seed, once, and returns the `sometimes` properties that it reached. */

@@ -1,5 +1,5 @@
 /** Merging is commutative, associative and idempotent, and never loses an update that a copy has counted. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { canonical } from '#base/fingerprint.ts';
 import type { Env } from '#model/protocol.ts';
@@ -28,11 +28,15 @@ function histories(writes: fc.Arbitrary<Write>) {
 }
 
 /** Returns the first law that three reachable copies violate, or null if none does. */
-function violatedLaw(conflicts: string, writes: fc.Arbitrary<Write>, off: readonly RuleName[] = []): string | null {
+async function violatedLaw(
+  conflicts: string,
+  writes: fc.Arbitrary<Write>,
+  off: readonly RuleName[] = [],
+): Promise<string | null> {
   const env: Env = { self: 'n1', servers: SERVERS, clients: [], config: { conflicts }, off };
   const merge = (a: Copy, b: Copy) => mergeCopies(env, a, b);
   const same = (a: Copy, b: Copy) => canonical(a) === canonical(b);
-  for (const steps of fc.sample(histories(writes), { numRuns: 60 })) {
+  for (const steps of await fc.sample(histories(writes), { numRuns: 60 })) {
     const current: (Copy | undefined)[] = [];
     const copies = steps.map(({ server, from, write, at }, i) => {
       const other = from === null ? undefined : current[from];
@@ -59,16 +63,16 @@ describe('the merge laws', () => {
     ['a counter', 'siblings', counter],
     ['a set', 'last-writer-wins', set],
     ['a key that is written with all types', 'siblings', fc.oneof(register, counter, set)],
-  ])('hold for %s', { tags: 'slow' }, (_, conflicts, writes) => {
-    expect(violatedLaw(conflicts, writes)).toBeNull();
+  ])('hold for %s', { tags: 'slow' }, async (_, conflicts, writes) => {
+    expect(await violatedLaw(conflicts, writes)).toBeNull();
   });
 
   test.each([
     ['merge-copies', 'commutativity', counter],
     ['tie-break', 'commutativity', register],
     ['tombstones', 'monotonicity', register],
-  ] as const)('without %s, %s is violated', (rule, law, writes) => {
-    expect(violatedLaw('last-writer-wins', writes, [rule])).toBe(law);
+  ] as const)('without %s, %s is violated', async (rule, law, writes) => {
+    expect(await violatedLaw('last-writer-wins', writes, [rule])).toBe(law);
   });
 });
 

@@ -2,7 +2,7 @@
  * Runs Paxos under random faults. Servers must never learn different values or retract a promise, and all must learn
  * the value once the faults end.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { initialWorld } from '#kernel/initial-world.ts';
 import { apply } from '#kernel/kernel.ts';
@@ -105,8 +105,8 @@ function live(scenario: Scenario): PaxosWorld {
   return world;
 }
 
-test('stays safe under faults and decides when they end', { tags: 'slow' }, () => {
-  fc.assert(
+test('stays safe under faults and decides when they end', { tags: 'slow' }, async () => {
+  await fc.assert(
     fc.property(fc.nat(), config, faults, (seed, settings, randomTest) => {
       const world = live(scenarioOf(seed, settings, randomTest));
       const states = servers.map((id) => world.nodes[id]!.state as ServerState);
@@ -152,9 +152,9 @@ const groups = fc
   })
   .filter(({ count, quorums, gridColumns }) => quorums !== 'grid' || count % gridColumns === 0);
 
-test('every phase 1 quorum overlaps every phase 2 quorum, unless the rule is off', () => {
+test('every phase 1 quorum overlaps every phase 2 quorum, unless the rule is off', async () => {
   let apart = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(groups, fc.nat(), ({ count, ...settings }, bits) => {
       const all = Array.from({ length: count }, (_, i) => `n${i + 1}`);
       const castOf = (off: readonly string[]) => {

@@ -1,6 +1,5 @@
 /** The English labels of nodes, messages and panels. */
 import { formatNumber, joinList, plural, quantity } from '#base/english.ts';
-import { groupBy } from '#base/maps.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
 import type { Branch } from '#protocols/primary-backup/node/state.ts';
 import type { Lost } from '#protocols/primary-backup/verify/observer.ts';
@@ -26,7 +25,7 @@ function failover(primary: NodeId | null, losses: readonly Loss[], hasLost: bool
   if (most === 0) return `${opening} no ${hasLost ? 'further ' : ''}acknowledged writes are lost.`;
   const writes = (amount: string, count: number) =>
     `${amount === 'none' ? 'no' : amount} ${hasLost ? 'further ' : ''}acknowledged ${plural(count, 'write')}`;
-  const groups = groupBy(losses, (loss) => range(loss.least, loss.most));
+  const groups = Map.groupBy(losses, (loss) => range(loss.least, loss.most));
   if (groups.size === 1) {
     const lost = `${opening} ${writes(range(least, most), most)} ${plural(most, 'is', 'are')} lost`;
     return least === most ? `${lost}.` : `${lost}, depending on which messages arrive in time.`;

@@ -1,5 +1,4 @@
 /** Raft's questions: `lost 2@3` and `committed 2@3` (index 2, term 3), and `leader n2`. */
-import { groupBy } from '#base/maps.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { defineQuestioner, type CellStatus, type Question } from '#model/question.ts';
 import { EMPTY_LOG, entryAt, placeholderCommand } from '#protocols/raft/node/log.ts';
@@ -109,7 +108,7 @@ function indexCommits(past: readonly RaftMoment[]): (entry: Position) => readonl
     if (!highestTermsBefore.has(commit.index)) highestTermsBefore.set(commit.index, highest);
     highest = Math.max(highest, commit.entryTerm);
   }
-  const byIndex = groupBy(commits, ({ commit }) => commit.index);
+  const byIndex = Map.groupBy(commits, ({ commit }) => commit.index);
   return ({ index, term }) =>
     (highestTermsBefore.get(index) ?? Infinity) <= term ? byIndex.get(index)!.map(({ moment }) => moment) : undefined;
 }

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Env, NodeId } from '#model/protocol.ts';
 import { isElected, cannotWin, isQuorum, membersOf, quorumIndex, votersOf } from './configuration.ts';
@@ -15,8 +15,8 @@ const config: fc.Arbitrary<Configuration> = fc.record({
 });
 const isIn = (ids: readonly NodeId[]) => (id: NodeId) => ids.includes(id);
 
-test('any two quorums of a configuration share a server', () => {
-  fc.assert(
+test('any two quorums of a configuration share a server', async () => {
+  await fc.assert(
     fc.property(config, some, some, (one, a, b) => {
       fc.pre(isQuorum(env(), one, isIn(a)) && isQuorum(env(), one, isIn(b)));
       expect(a.some((id) => b.includes(id) && votersOf(one).includes(id))).toBe(true);
@@ -24,8 +24,8 @@ test('any two quorums of a configuration share a server', () => {
   );
 });
 
-test('a quorum of a joint configuration overlaps every quorum of either half', () => {
-  fc.assert(
+test('a quorum of a joint configuration overlaps every quorum of either half', async () => {
+  await fc.assert(
     fc.property(config, some, some, (one, a, b) => {
       fc.pre(one.old !== null && isQuorum(env(), one, isIn(a)));
       for (const voters of [one.old!, one.voters]) {
@@ -35,9 +35,9 @@ test('a quorum of a joint configuration overlaps every quorum of either half', (
   );
 });
 
-test('the quorum index is the highest index that a quorum has stored', () => {
+test('the quorum index is the highest index that a quorum has stored', async () => {
   const matches = fc.array(fc.nat({ max: 6 }), { minLength: 5, maxLength: 5 });
-  fc.assert(
+  await fc.assert(
     fc.property(config, matches, (one, values) => {
       const matchOf = (id: NodeId) => values[all.indexOf(id)]!;
       const index = quorumIndex(env(), one, matchOf);

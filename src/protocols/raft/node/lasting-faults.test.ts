@@ -2,7 +2,7 @@
  * Corrections that keep a cluster serving, without wasted work, while a fault lasts. Each plan runs with and without one.
  * @module-tag slow
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { assemble, type ScenarioParts } from '#app/share/scenario.ts';
 import { play } from '#kernel/replay.ts';
@@ -119,7 +119,7 @@ describe('a leadership transfer', () => {
     },
   );
 
-  test('sends at most one TimeoutNow per command, and succeeds only if its target was elected, whatever fails', () => {
+  test('sends at most one TimeoutNow per command, and succeeds only if its target was elected, whatever fails', async () => {
     const fault = fc.constantFrom(
       ...['n1', 'n2', 'n3'].flatMap((id) => [`crash ${id}`, `pause ${id}`, `cut ${id}>c1`, `slow c1>${id} 400ms`]),
       'cut n1>n2',
@@ -128,7 +128,7 @@ describe('a leadership transfer', () => {
       'request c2 transfer n1',
     );
     const faults = fc.array(fc.tuple(fc.integer({ min: 1_000, max: 1_100 }), fault), { minLength: 1, maxLength: 4 });
-    fc.assert(
+    await fc.assert(
       fc.property(faults, fc.constantFrom('redirect', 'forward'), (lines, followers) => {
         const plan = [begin, ...lines.map(([at, line]) => `${at}ms ${line}`), '1500ms heal'].join('; ');
         const { notes, outcomes, violated } = run(plan, { settings: { followers } });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import {
   agreementBefore,
@@ -36,8 +36,8 @@ test('the empty log ends at index 0 with term 0', () => {
   ]);
 });
 
-test('from its base onwards, a compacted log behaves like the full log', () => {
-  fc.assert(
+test('from its base onwards, a compacted log behaves like the full log', async () => {
+  await fc.assert(
     fc.property(termsUp, fc.nat({ max: 12 }), (terms, base) => {
       const whole = logOf(terms);
       const log = compactedTo(whole, Math.min(base, terms.length));
@@ -53,8 +53,8 @@ test('from its base onwards, a compacted log behaves like the full log', () => {
   );
 });
 
-test('truncating a log and appending the removed entries restores it', () => {
-  fc.assert(
+test('truncating a log and appending the removed entries restores it', async () => {
+  await fc.assert(
     fc.property(termsUp, fc.integer({ min: 1, max: 13 }), (terms, index) => {
       const log = logOf(terms);
       const cut = truncatedFrom(log, index);
@@ -88,8 +88,8 @@ test.each([
   expect(agreed).toBeGreaterThanOrEqual(common < 0 ? params.length : common);
 });
 
-test('the hint never skips an index at which the logs may match', () => {
-  fc.assert(
+test('the hint never skips an index at which the logs may match', async () => {
+  await fc.assert(
     fc.property(termsUp, termsUp, fc.nat({ max: 12 }), (mine, theirs, prev) => {
       fc.pre(prev <= theirs.length && prev > 0);
       const hint = agreementBefore(logOf(mine), prev, theirs[prev - 1]!);

@@ -3,7 +3,7 @@
  * the same index, and the cluster must recover once the faults end.
  */
 import { toObject } from '#base/key-table.ts';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { canonical } from '#base/fingerprint.ts';
 import { initialWorld } from '#kernel/initial-world.ts';
@@ -117,8 +117,8 @@ function live(scenario: Scenario): RaftWorld {
   return world;
 }
 
-test('stays safe under faults and heals when they end', { tags: 'slow' }, () => {
-  fc.assert(
+test('stays safe under faults and heals when they end', { tags: 'slow' }, async () => {
+  await fc.assert(
     fc.property(fc.nat(), config, faults, (seed, settings, randomTest) => {
       const world = live(scenarioOf(seed, settings, randomTest));
       // Without pre-vote, a removed server may disrupt the others forever (§4.2.3).

@@ -1,5 +1,5 @@
 /** Tests the merging of ring membership, and the preference lists derived from it. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { toObject } from '#base/key-table.ts';
 import type { Plain } from '#model/protocol.ts';
@@ -29,8 +29,8 @@ const rings = fc.dictionary(
 const KEYS = Array.from({ length: 300 }, (_, i) => `key-${i}`);
 
 describe('merging rings', () => {
-  test('gives the same result in any order and with duplicates', () => {
-    fc.assert(
+  test('gives the same result in any order and with duplicates', async () => {
+    await fc.assert(
       fc.property(rings, rings, rings, (a, b, c) => {
         expect(sameRing(mergedRing(a, b), mergedRing(b, a))).toBe(true);
         expect(sameRing(mergedRing(a, mergedRing(b, c)), mergedRing(mergedRing(a, b), c))).toBe(true);
@@ -40,8 +40,8 @@ describe('merging rings', () => {
     );
   });
 
-  test('never loses a change, and the version reflects it', () => {
-    fc.assert(
+  test('never loses a change, and the version reflects it', async () => {
+    await fc.assert(
       fc.property(rings, rings, (a, b) => {
         const both = mergedRing(a, b);
         expect([isForward(a, both), isForward(b, both)]).toEqual([true, true]);

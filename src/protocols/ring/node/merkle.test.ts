@@ -1,13 +1,12 @@
 /** Hash trees are equal for equal data, and differ only on the paths to differing keys. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { groupBy } from '#base/maps.ts';
 import { childrenOf, DEPTH, depthOf, EMPTY_TREE, isLeaf, LEAVES, leafOf, withLeaf, type Tree } from './merkle.ts';
 
 type Leaf = { readonly key: string; readonly share: number; readonly digest: number };
 
 function treeOf(all: readonly Leaf[]): Tree {
-  return [...groupBy(all, ({ share }) => leafOf(share))].reduce(
+  return [...Map.groupBy(all, ({ share }) => leafOf(share))].reduce(
     (tree, [leaf, keys]) => withLeaf(tree, leaf, new Map(keys.map(({ key, digest }) => [key, digest]))),
     EMPTY_TREE,
   );
@@ -35,8 +34,8 @@ function descend(a: Tree, b: Tree): { readonly found: readonly number[]; readonl
   return { found, compared };
 }
 
-test('the order in which keys are given makes no difference', () => {
-  fc.assert(
+test('the order in which keys are given makes no difference', async () => {
+  await fc.assert(
     fc.property(leaves, (all) => {
       expect(treeOf(all.toReversed())).toEqual(treeOf(all));
     }),
@@ -44,8 +43,8 @@ test('the order in which keys are given makes no difference', () => {
   );
 });
 
-test('a comparison finds exactly the leaves that differ, in no more than 1 + 2 d log n steps', () => {
-  fc.assert(
+test('a comparison finds exactly the leaves that differ, in no more than 1 + 2 d log n steps', async () => {
+  await fc.assert(
     fc.property(leaves, fc.array(fc.nat(19), { maxLength: 3 }), (all, places) => {
       const changed = new Set(places.filter((place) => place < all.length));
       const other = all.map((leaf, i): Leaf => (changed.has(i) ? { ...leaf, digest: leaf.digest + 1 } : leaf));

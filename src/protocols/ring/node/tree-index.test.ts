@@ -1,7 +1,6 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { EMPTY_TABLE, withoutValue, withValue } from '#base/key-table.ts';
-import { groupBy } from '#base/maps.ts';
 import { envOf } from '#kernel/initial-world.ts';
 import plugin from '#protocols/ring/index.ts';
 import { digestOf } from './items.ts';
@@ -21,8 +20,8 @@ const slotWith = (at: number): Slot => ({
 /** Each update starts from any earlier store, as after stepping back or branching. A null version deletes the key. */
 const updates = fc.array(fc.tuple(fc.nat(), fc.nat(60), fc.option(fc.nat(2))), { maxLength: 25, size: 'max' });
 
-test('the trees depend only on the store, whichever stores came before it', () => {
-  fc.assert(
+test('the trees depend only on the store, whichever stores came before it', async () => {
+  await fc.assert(
     fc.property(updates, (steps) => {
       const stores: (readonly [Slots, ReadonlyMap<string, Slot>])[] = [[EMPTY_TABLE, new Map()]];
       for (const [back, number, version] of steps) {
@@ -35,7 +34,7 @@ test('the trees depend only on the store, whichever stores came before it', () =
         const turn = new ServerTurn({ ...state, disk: { ...state.disk, store } }, 0);
         const trees = turn.routes.arcs.map((arc) => {
           const keys = [...slots.keys()].filter((one) => isOn(arc, positionOf(one)));
-          const leaves = [...groupBy(keys, (one) => leafOf(shareAlong(arc, positionOf(one))))];
+          const leaves = [...Map.groupBy(keys, (one) => leafOf(shareAlong(arc, positionOf(one))))];
           return leaves.reduce((tree, [leaf, under]) => {
             expect(new Set(keysUnder(turn, arc, leaf))).toEqual(new Set(under));
             return withLeaf(tree, leaf, new Map(under.map((one) => [one, digestOf(slots.get(one)!.item)])));

@@ -43,8 +43,8 @@ function expectSettled(randomTest: RandomTest, seed: number): CheckResult {
 test(
   'no property is violated, and at the end no work or hints are pending and every key is on its replicas',
   { tags: 'slow' },
-  () => {
-    const results = sampleSeeds(10).map((seed) => expectSettled(randomRing(seed), seed));
+  async () => {
+    const results = (await sampleSeeds(10)).map((seed) => expectSettled(randomRing(seed), seed));
     expectReached(results, { Written: 1, HintDelivered: 0.6, Siblings: 0.3 });
   },
 );

@@ -1,6 +1,6 @@
 /** Tests key ownership and rebalancing: groups differ by at most one shard, and no shard moves unnecessarily. */
 import type { Env } from '#model/protocol.ts';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { adminText } from './commands.ts';
 import { applyAdmin, controllerMachine, latestConfig } from './controller.ts';
@@ -59,32 +59,40 @@ test('ten shards stay balanced with the fewest moves as four groups join and thr
   expect(moves).toEqual([5, 3, 2, 3, 4, 5]);
 });
 
-test('after any commands, every key has one owner, and a Join or Leave balances the shards', { tags: 'slow' }, () => {
-  const group = fc.constantFrom('g1', 'g2', 'g3', 'g4');
-  const command = fc.oneof<fc.Arbitrary<AdminCommand>[]>(
-    fc.record({ op: fc.constantFrom('join' as const, 'leave' as const), group }),
-    fc.record({ op: fc.constant('move' as const), shard: fc.nat(12), group }),
-    fc.record({ op: fc.constant('split' as const), shard: fc.nat(12), at: fc.string({ minLength: 1, maxLength: 3 }) }),
-    fc.record({ op: fc.constant('merge' as const), shard: fc.nat(12) }),
-  );
-  fc.assert(
-    fc.property(
-      fc.constantFrom('slots', 'range', 'ring'),
-      fc.array(command, { maxLength: 20 }),
-      fc.string({ maxLength: 3 }),
-      (placement, commands, key) => {
-        for (const config of made(env({ groups: 4, joined: 1, placement }), commands)) {
-          expect(Object.keys(config.groups)).toContain(ownerOf(config, key));
-          expect(liveShards(config)).toContain(shardOf(config, key));
-          const share = counts(config);
-          if (placement !== 'ring' && /^(join|leave)/.test(config.by))
-            expect(share[0]! - share.at(-1)!).toBeLessThanOrEqual(1);
-        }
-      },
-    ),
-    { numRuns: 150 },
-  );
-});
+test(
+  'after any commands, every key has one owner, and a Join or Leave balances the shards',
+  { tags: 'slow' },
+  async () => {
+    const group = fc.constantFrom('g1', 'g2', 'g3', 'g4');
+    const command = fc.oneof<fc.Arbitrary<AdminCommand>[]>(
+      fc.record({ op: fc.constantFrom('join' as const, 'leave' as const), group }),
+      fc.record({ op: fc.constant('move' as const), shard: fc.nat(12), group }),
+      fc.record({
+        op: fc.constant('split' as const),
+        shard: fc.nat(12),
+        at: fc.string({ minLength: 1, maxLength: 3 }),
+      }),
+      fc.record({ op: fc.constant('merge' as const), shard: fc.nat(12) }),
+    );
+    await fc.assert(
+      fc.property(
+        fc.constantFrom('slots', 'range', 'ring'),
+        fc.array(command, { maxLength: 20 }),
+        fc.string({ maxLength: 3 }),
+        (placement, commands, key) => {
+          for (const config of made(env({ groups: 4, joined: 1, placement }), commands)) {
+            expect(Object.keys(config.groups)).toContain(ownerOf(config, key));
+            expect(liveShards(config)).toContain(shardOf(config, key));
+            const share = counts(config);
+            if (placement !== 'ring' && /^(join|leave)/.test(config.by))
+              expect(share[0]! - share.at(-1)!).toBeLessThanOrEqual(1);
+          }
+        },
+      ),
+      { numRuns: 150 },
+    );
+  },
+);
 
 test('with ring placement, a Join moves shards only to the joining group', () => {
   const [first, second] = made(env({ placement: 'ring' }), [{ op: 'join', group: 'g3' }]);
@@ -109,9 +117,9 @@ test.each<[AdminCommand, string]>([
   expect(events).toEqual([{ event: 'answered', client: 'c1', seq: 1, reply: { status: 'refused', why } }]);
 });
 
-test('with ownServers, every server is in exactly one group, and the data groups are as large as they can be', () => {
+test('with ownServers, every server is in exactly one group, and the data groups are as large as they can be', async () => {
   const sizes = fc.record({ groups: fc.integer({ min: 1, max: 4 }), replicas: fc.integer({ min: 1, max: 5 }) });
-  fc.assert(
+  await fc.assert(
     fc.property(sizes, fc.integer({ min: 1, max: 5 }), ({ groups, replicas }, more) => {
       const of = env({ groups, replicas, ownServers: true }, groups + more);
       const [controller = [], ...stores] = allGroups(of).map((group) => membersOf(of, group));

@@ -52,8 +52,8 @@ function differing({ nodes }: World): readonly string[] {
 test(
   'no property is violated, replicas agree, most runs make progress, and all work finishes',
   { tags: 'slow' },
-  () => {
-    const results = sampleSeeds(6).map((seed) => {
+  async () => {
+    const results = (await sampleSeeds(6)).map((seed) => {
       const result = expectSafe(sharded, randomSharded(seed), seed);
       expect(differing(result.world), `seed ${seed}`).toEqual([]);
       expect(restless(result.world, result.observed as ShardedObserved), `seed ${seed}`).toEqual([]);

@@ -1,5 +1,5 @@
 /** @module-tag slow */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { Checkpoints } from '#checks/measure/checkpoints.ts';
 import { LATENCY_PARTS, partsFrom, type LatencyParts } from '#model/load/latency-parts.ts';
@@ -168,8 +168,8 @@ const designs = fc.record({
 
 sweep(sample('latency parts', REPLICATIONS, { oneIn: 5 }))(
   'with %s, the parts of every bucket add up to its latency',
-  (replication) => {
-    fc.assert(
+  async (replication) => {
+    await fc.assert(
       fc.property(designs, ({ services, fault, seed, readFrom, ...times }) => {
         const config = {
           replication,

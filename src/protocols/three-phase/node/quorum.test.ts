@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { TextError } from '#model/sentence.ts';
 import { expect, test } from 'vitest';
 import type { Env } from '#model/protocol.ts';
@@ -19,8 +19,8 @@ function env(count: number, Vc: number, Va: number): Env {
   };
 }
 
-test('commit and abort quorums always overlap', () => {
-  fc.assert(
+test('commit and abort quorums always overlap', async () => {
+  await fc.assert(
     fc.property(
       fc.integer({ min: 1, max: 9 }),
       fc.integer({ min: 1, max: 9 }),

@@ -12,7 +12,7 @@ import {
 } from '#testing/checkers/random-checks.ts';
 import { parsePlan } from '#model/text.ts';
 import { runAndCheck } from '#testing/runs/run-and-check.ts';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { ThreePhaseObserved } from './observer.ts';
 import threePhase from '#protocols/three-phase/index.ts';
@@ -20,8 +20,10 @@ import { VARIANTS } from '#protocols/three-phase/node/settings.ts';
 import { sweep } from '#testing/vitest/sweep.ts';
 import { randomThreePhase } from './random-tests.ts';
 
-sweep(VARIANTS)('%s: no property is violated, nothing throws, and most runs make progress', (variant) => {
-  const results = sampleSeeds(16).map((seed) => expectSafe(threePhase, randomThreePhase(seed, [], [variant]), seed));
+sweep(VARIANTS)('%s: no property is violated, nothing throws, and most runs make progress', async (variant) => {
+  const results = (await sampleSeeds(16)).map((seed) =>
+    expectSafe(threePhase, randomThreePhase(seed, [], [variant]), seed),
+  );
   // With only crashes and a timely network, no running site is assumed to have crashed.
   if (variant === 'termination')
     for (const { observed } of results)
@@ -30,8 +32,8 @@ sweep(VARIANTS)('%s: no property is violated, nothing throws, and most runs make
   if (variant !== 'naive') expectReached(results, { Terminated: 0.6 });
 });
 
-test('every transaction is decided after the faults end', () => {
-  fc.assert(
+test('every transaction is decided after the faults end', async () => {
+  await fc.assert(
     fc.property(
       fc.integer({ min: 1, max: 1_000_000 }),
       fc.constantFrom('termination', 'quorum', 'e3pc'),
@@ -46,10 +48,10 @@ test('every transaction is decided after the faults end', () => {
   );
 });
 
-test('the same scenario leads to the same world', () => {
+test('the same scenario leads to the same world', async () => {
   expectDeterministic(
     threePhase,
-    sampleSeeds(8).map((seed) => randomThreePhase(seed)),
+    (await sampleSeeds(8)).map((seed) => randomThreePhase(seed)),
     300,
   );
 });

@@ -1,5 +1,4 @@
 /** The questions of two-phase commit: `committed c1.1` and `aborted c1.1`. Both are about the coordinator's decision. */
-import { groupBy } from '#base/maps.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { defineQuestioner, type CellStatus, type Question, type Situation } from '#model/question.ts';
 import { eventsByKey } from '#protocols/shared/kit/ask/questions.ts';
@@ -37,7 +36,7 @@ export const twoPhaseQuestioner = defineQuestioner<State, Message, Durable, TwoP
       doubt: null,
       list: () => [...new Set(begun().flatMap(({ tid }) => [`committed ${tid}`, `aborted ${tid}`]))],
       pose(verb, subject) {
-        beginnings ??= groupBy(begun(), ({ tid }) => tid.toLowerCase());
+        beginnings ??= Map.groupBy(begun(), ({ tid }) => tid.toLowerCase());
         decisions ??= eventsByKey(past(), (moment) => claimed(moment, 'decides').map(({ tid }) => tid));
         const transaction = beginnings.get(subject.toLowerCase())?.[0];
         if (transaction !== undefined)

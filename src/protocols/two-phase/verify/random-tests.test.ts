@@ -42,8 +42,8 @@ function storesIn({ nodes }: World): Store {
 test(
   'no property is violated, nothing throws, most runs make progress, and all stores end up with the committed data',
   { tags: 'slow' },
-  () => {
-    const results = sampleSeeds(30).map((seed) => {
+  async () => {
+    const results = (await sampleSeeds(30)).map((seed) => {
       const result = expectSafe(twoPhase, randomTwoPhase(seed), seed);
       expect(restless(result.world), `seed ${seed}`).toEqual([]);
       expect(storesIn(result.world), `seed ${seed}`).toEqual(toObject((result.observed as TwoPhaseObserved).model));
@@ -64,10 +64,10 @@ test('heuristic decisions violate only HeuristicDamage', { tags: 'slow' }, () =>
   expect([...violated]).toEqual(['HeuristicDamage']);
 });
 
-test('the same scenario leads to the same world', { tags: 'slow' }, () => {
+test('the same scenario leads to the same world', { tags: 'slow' }, async () => {
   expectDeterministic(
     twoPhase,
-    sampleSeeds(6).map((seed) => randomTwoPhase(seed)),
+    (await sampleSeeds(6)).map((seed) => randomTwoPhase(seed)),
     400,
   );
 });

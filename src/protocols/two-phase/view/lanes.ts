@@ -1,5 +1,4 @@
 /** Swim lanes that show each recent transaction on its own time axis, followed by which nodes cannot decide and why. */
-import { groupBy } from '#base/maps.ts';
 import type { Lane, LanesPanel, Statement, Tone } from '#model/panels/panels.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
 import { runningServers } from '#protocols/shared/kit/verify/running.ts';
@@ -96,7 +95,7 @@ type Doubter = Pick<Doubt, 'blocked'> & { readonly node: NodeId; readonly why: r
 
 /** Combines participants that are in doubt for the same reasons into one sentence. */
 function together(doubters: readonly Doubter[], { lanes: says }: ViewStrings): readonly Statement[] {
-  const groups = groupBy(doubters, (doubter) => {
+  const groups = Map.groupBy(doubters, (doubter) => {
     const others = doubter.why.filter(({ why }) => why !== 'in-doubt');
     return `${doubter.blocked} ${says.obstacles(others).join()}`;
   });

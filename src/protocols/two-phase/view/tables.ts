@@ -3,7 +3,6 @@
  * stores.
  */
 import { toObject } from '#base/key-table.ts';
-import { groupBy } from '#base/maps.ts';
 import { joinPhrases, joinSentences, withRemark } from '#base/prose.ts';
 import type { TableCell, TablePanel } from '#model/panels/panels.ts';
 import type { Env } from '#model/protocol.ts';
@@ -65,7 +64,7 @@ export function tables(
       .slice(-ACCEPTED)
       .toReversed()
       .map(([tid, { promised, accepted }]) => {
-        const alike = groupBy(
+        const alike = Map.groupBy(
           Object.keys(accepted).toSorted(),
           (voter) => `${accepted[voter]!.vote} ${accepted[voter]!.ballot}`,
         );

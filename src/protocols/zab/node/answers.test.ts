@@ -4,7 +4,7 @@ import { play } from '#kernel/replay.ts';
 import type { RandomTest } from '#model/random-test.ts';
 import type { OpId, Plain } from '#model/protocol.ts';
 import { executeOnObject, isKeyValue, mutates, type Store } from '#protocols/shared/client/node/key-value.ts';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { randomZab } from '#protocols/zab/verify/random-tests.ts';
 import { zab } from '#protocols/zab/zab.ts';
@@ -83,10 +83,10 @@ function replayed({ asked, zxids }: Witness): {
 test(
   'replies match a single store, writes take effect between request and reply, and reads see a prefix',
   { tags: 'slow' },
-  () => {
+  async () => {
     let writes = 0;
     let reads = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(fc.integer({ min: 1, max: 1_000_000 }), (seed) => {
         const randomTest = randomZab(seed);
         const witness = new Witness();

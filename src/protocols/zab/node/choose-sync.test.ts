@@ -1,6 +1,6 @@
 /** A table test for the choice between DIFF, TRUNC and SNAP, given a leader's log and a learner's last zxid. */
 import { golden } from '#testing/vitest/datadriven.ts';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Env } from '#model/protocol.ts';
 import { chooseSync } from './choose-sync.ts';
@@ -82,9 +82,9 @@ const pairs = fc
     return { mine: left.flat(), theirs };
   });
 
-test('the learner always ends up with the leader’s history', () => {
+test('the learner always ends up with the leader’s history', async () => {
   const kinds = new Set<string>();
-  fc.assert(
+  await fc.assert(
     fc.property(pairs, fc.integer({ min: 0, max: 6 }), fc.nat(), ({ mine, theirs }, window, purge) => {
       const purged = mine.slice(purge % (mine.length + 1));
       const log: Log = { base: mine[mine.length - purged.length - 1] ?? 0, txns: purged.map(txn) };

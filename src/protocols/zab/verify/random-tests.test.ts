@@ -19,20 +19,20 @@ import { ZAB_PROPERTIES } from './properties.ts';
 import { memoryOf, type ZabRecord } from './records.ts';
 import { randomZab, frequentElections, zabTests } from './random-tests.ts';
 
-test('no property is violated, nothing throws, and most runs make progress', { tags: 'slow' }, () => {
-  const results = sampleSeeds(16).map((seed) => expectSafe(zab, randomZab(seed), seed));
+test('no property is violated, nothing throws, and most runs make progress', { tags: 'slow' }, async () => {
+  const results = (await sampleSeeds(16)).map((seed) => expectSafe(zab, randomZab(seed), seed));
   expectReached(results, { Established: 0.9, Delivered: 0.7, Answered: 0.6 });
 });
 
-test('no property is violated during constant elections', { tags: 'slow' }, () => {
-  for (const seed of sampleSeeds(16)) expectSafe(zab, frequentElections(seed), seed);
+test('no property is violated during constant elections', { tags: 'slow' }, async () => {
+  for (const seed of await sampleSeeds(16)) expectSafe(zab, frequentElections(seed), seed);
 });
 
 test(
   'after the faults end there is one leader, all servers serve the same state, and no client is waiting',
   { tags: 'slow' },
-  () => {
-    for (const seed of sampleSeeds(12)) {
+  async () => {
+    for (const seed of await sampleSeeds(12)) {
       const { scenario: randomTest } = randomZab(seed);
       const { servers, clients } = randomTest;
       const calm = [
@@ -81,10 +81,10 @@ const PROMPT = {
   sessionLimit: 16,
 };
 
-test('the same scenario leads to the same world', { tags: 'slow' }, () => {
+test('the same scenario leads to the same world', { tags: 'slow' }, async () => {
   expectDeterministic(
     zab,
-    sampleSeeds(5).map((seed) => randomZab(seed)),
+    (await sampleSeeds(5)).map((seed) => randomZab(seed)),
     400,
   );
 });

@@ -36,7 +36,7 @@ export class Session {
   constructor({ server, localAddress }: Caller, lastZxid: bigint) {
     this.lastZxid = lastZxid;
     this.socket = connect({ host: server.address, port: CLIENT_PORT, localAddress, noDelay: true })
-      .on('data', (bytes) => this.#receive(bytes))
+      .on('data', (bytes: Buffer) => this.#receive(bytes))
       .on('error', () => this.#rejectPending())
       .on('close', () => this.#rejectPending());
   }

@@ -1,5 +1,5 @@
 /** Tests that each key is drawn in its owner's part of the figure, and that a click selects the node drawn there. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { newMembers } from '#placement/lab/plan.ts';
 import { StatsCalculator, type PlacementStats } from '#placement/lab/stats.ts';
@@ -18,9 +18,9 @@ const statsFor = (scheme: string, count = 7): PlacementStats => {
 };
 const sizes = fc.record({ width: fc.integer({ min: 200, max: 900 }), height: fc.integer({ min: 260, max: 800 }) });
 
-test.each(['ring', 'mod', 'range', 'rendezvous', 'redis'])('%s: keys are drawn inside the figure', (scheme) => {
+test.each(['ring', 'mod', 'range', 'rendezvous', 'redis'])('%s: keys are drawn inside the figure', async (scheme) => {
   const stats = statsFor(scheme);
-  fc.assert(
+  await fc.assert(
     fc.property(sizes, fc.nat(299), ({ width, height }, key) => {
       const geometry = geometryOf(width, height, stats);
       const { x, y } = keySpot(geometry, stats, stats.positions[key]!, key);
@@ -33,8 +33,8 @@ test.each(['ring', 'mod', 'range', 'rendezvous', 'redis'])('%s: keys are drawn i
   );
 });
 
-test('a click on an arc, a slot or a range selects its owner', () => {
-  fc.assert(
+test('a click on an arc, a slot or a range selects its owner', async () => {
+  await fc.assert(
     fc.property(sizes, fc.nat(299), ({ width, height }, key) => {
       const at = (
         scheme: string,

@@ -1,5 +1,5 @@
 /** Tests collapsing, searching and keyboard navigation in a trace. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Execution } from '#app/tool-pages/traces/trace.ts';
 import { readTrace } from '#checks/traces/read.ts';
@@ -68,14 +68,14 @@ describe('folding', () => {
     expect(drawn(folded(trace, true, new Set([0])))).toBe('a@0 a@1 a@2 a@3 a@4 b@5 b@6x3');
   });
 
-  test('collapsing keeps every event and arrow, keeps causes before effects, and never overlaps marks', () => {
+  test('collapsing keeps every event and arrow, keeps causes before effects, and never overlaps marks', async () => {
     const part = fc.oneof(
       fc.constantFrom('a>b', 'b>a', 'b>c', 'c>a'),
       fc
         .tuple(fc.constantFrom('a', 'b', 'c'), fc.integer({ min: 1, max: 6 }))
         .map(([lane, count]) => `${lane}${count}`),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(part, { minLength: 1, maxLength: 30 }), (parts) => {
         const trace = execution(parts.join(' '));
         const fold = folded(trace, true, NONE);

@@ -4,7 +4,6 @@
  */
 import type { Execution } from '#app/tool-pages/traces/trace.ts';
 import { countWhile } from '#base/binary-search.ts';
-import { groupBy } from '#base/maps.ts';
 import type { Language } from '#model/language.ts';
 import type { PaneLayout } from '#ui/shared/drawing/pane-layout.ts';
 import { paletteColour } from '#app/plugins/epoch-colours.ts';
@@ -174,7 +173,7 @@ function paintArrows(sheet: Sheet, scene: TraceScene): void {
 
 /** Groups arrows by style, so that each group can be drawn as one path. */
 function byStroke(drawn: readonly DrawnArrow[]): ReadonlyMap<string, readonly DrawnArrow[]> {
-  return groupBy(drawn, (arrow) => {
+  return Map.groupBy(drawn, (arrow) => {
     const width = arrow.chosen ? 2.4 : drawn.length > WITH_HEADS ? 0.8 : 1.3;
     return `${colourOf(arrow.lane)}|${width}|${arrow.dim && !arrow.chosen ? 0.14 : 0.9}`;
   });

@@ -5,7 +5,7 @@
  * be switched off (WCAG 2.1.4). No shortcut works inside `data-own-keys`. See also `input-method.ts` and `layout.ts`.
  */
 import { useEffect, useRef, type RefObject } from 'react';
-import { matchKeyBindingPress, parseKeybinding } from 'tinykeys';
+import { matchKeybindingPress, parseKeybinding } from 'tinykeys';
 import { activeLab } from '#app/play/compare/comparison-status.ts';
 import { clusterOf, serversOnStage } from '#app/plugins/plugin-view.ts';
 import type { Lab } from '#app/lab.ts';
@@ -71,7 +71,7 @@ function bindKeys(lab: Lab, ownKeys: OwnKeys = []): () => void {
     }
     const pressed = new KeyboardEvent(event.type, normaliseKey(event));
     for (const [shortcut, run] of Object.entries(bindings))
-      if (matchKeyBindingPress(pressed, parseKeybinding(shortcut)[0]!)) run(event);
+      if (matchKeybindingPress(pressed, parseKeybinding(shortcut)[0]!)) run(event);
   };
   const obeyFirst = (event: KeyboardEvent): void => {
     // A focused element handles letters and Shift itself, even if it is not selected, to crash a server or move a flag.

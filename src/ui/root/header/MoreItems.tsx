@@ -91,10 +91,10 @@ function Members({ members, current }: MembersProps) {
   const language = useLabState((state) => state.language);
   const subjects = useSubjects();
   return (
-    <Menu.RadioGroup
+    <Menu.RadioGroup<string | null>
       className={styles.members}
       value={current}
-      onValueChange={(name: string) => void openSubject(lab, plugins(), name)}
+      onValueChange={(name) => void openSubject(lab, plugins(), name!)}
     >
       {members.map(({ name }) => (
         <Menu.RadioItem key={name} value={name} className={`${controls.item} ${styles.member}`} closeOnClick>

@@ -34,7 +34,9 @@ export function GuideNarration({ player }: Props) {
   const isIntroducing = useControl((now) => now.isIntroducing);
   const controller = useController();
   // A caption stays while one of its words is looked up.
-  const onClick = (): void => void (isIntroducing && controller.isPlaying && controller.togglePlay());
+  const onClick = (): void => {
+    if (isIntroducing && controller.isPlaying) controller.togglePlay();
+  };
   if (state.phase === 'ended' && player.waits) return <Summary player={player} />;
   return (
     <RoundNarration

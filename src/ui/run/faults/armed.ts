@@ -31,7 +31,9 @@ export function useArmedSelection(): void {
   useEffect(() => {
     if (armed === null) return;
     const disarm = (): void => armedOf(lab).setState(null, true);
-    const onKey = ({ key }: KeyboardEvent): void => void (key === 'Escape' && disarm());
+    const onKey = ({ key }: KeyboardEvent): void => {
+      if (key === 'Escape') disarm();
+    };
     const stop = lab.store.subscribe((state, before) => {
       const { selection } = state;
       if (state.undoable !== before.undoable || state.branch.moments[0] !== before.branch.moments[0]) return disarm();

@@ -1,6 +1,5 @@
 /** Which messages the Network drawer lists, and in which order. */
 import { rosterOf } from '#app/plugins/plugin-view.ts';
-import { groupBy } from '#base/maps.ts';
 import type { NodeId } from '#model/protocol.ts';
 import type { View } from '#model/view.ts';
 import type { Packet } from '#model/world.ts';
@@ -45,7 +44,9 @@ export function foldHeartbeats(
 
 /** The receivers share the `limit` of rows, so that one long queue does not hide the other inboxes. */
 export function groupByReceiver(flights: readonly Flight[], limit: number): ReadonlyMap<NodeId, readonly Flight[]> {
-  const shortestFirst = [...groupBy(flights, ({ packet }) => packet.to)].toSorted((a, b) => a[1].length - b[1].length);
+  const shortestFirst = [...Map.groupBy(flights, ({ packet }) => packet.to)].toSorted(
+    (a, b) => a[1].length - b[1].length,
+  );
   const inboxes = new Map<NodeId, readonly Flight[]>();
   let left = limit;
   for (const [node, inbox] of shortestFirst) {

@@ -1,5 +1,4 @@
 /** Chooses the scroll position at which a picture that is too tall shows the rows that matter. */
-import { groupBy } from '#base/maps.ts';
 import { sum } from '#base/numbers.ts';
 
 /** All sizes are in px, from the top of the scrolling content. */
@@ -29,7 +28,7 @@ export function chooseScrollTop(
     const share = (Math.min(end, start + frameHeight) - Math.max(top, start)) / (end - top);
     return share >= MIN_VISIBLE_SHARE ? share : 0;
   };
-  const kinds = [...groupBy(rows, ({ weight }) => weight)];
+  const kinds = [...Map.groupBy(rows, ({ weight }) => weight)];
   const weightAt = (start: number): number =>
     sum(
       kinds.map(([weight, alike]) => {

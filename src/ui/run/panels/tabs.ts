@@ -1,6 +1,5 @@
 /** How a plugin's panels are divided between the pictures and the State tab. */
 import { panelIdsIn } from '#app/screen/scenario-picture.ts';
-import { groupBy } from '#base/maps.ts';
 import type { Panel } from '#model/panels/panels.ts';
 
 /** The id of the chart of terms, which every plugin with epochs gets in addition to its own pictures. */
@@ -39,7 +38,7 @@ export function dividePanels(
   main: Panel | undefined,
   allOf: (title: string) => string,
 ): Division {
-  const groups = groupBy(panels, groupOf);
+  const groups = Map.groupBy(panels, groupOf);
   const pictures: Picture[] = main === undefined ? [] : [{ id: MAIN, title: titleOf(main), panels: [main] }];
   const state: Panel[] = [];
   for (const [id, group] of groups) {

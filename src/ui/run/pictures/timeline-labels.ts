@@ -1,6 +1,5 @@
 /** Keeps the texts of a saved timeline apart. Its reader cannot zoom in, so it takes more care than the page does. */
 import { boxBetween, collide, grow, lengthInside, pointOn, type CentredBox, type Line } from '#base/geometry.ts';
-import { groupBy } from '#base/maps.ts';
 import { arrowsIn, type Drawn } from '#ui/run/timeline/diagram/paint-arrows.ts';
 import type { Scene } from '#ui/run/timeline/diagram/scene.ts';
 import { laneAt } from '#ui/shared/drawing/layout.ts';
@@ -26,7 +25,7 @@ export function removeCoveredTexts({ tracks }: Scene, svg: SVGSVGElement): reado
     return { text, box: boxBetween(left - x, right - x, top - y, bottom - y) };
   });
   // A text and its halo are two elements in the same place.
-  const labels = groupBy(measured, ({ text }) =>
+  const labels = Map.groupBy(measured, ({ text }) =>
     [text.getAttribute('x'), text.getAttribute('y'), text.textContent].join(),
   );
   const rankOf = ([copy]: Readonly<typeof measured>): number =>
@@ -60,7 +59,7 @@ export function writeMessageNames(scene: Scene, texts: readonly CentredBox[]): v
     box.x - box.width / 2 >= layout.start &&
     box.x + box.width / 2 <= right &&
     !taken.some((other) => collide(box, other));
-  for (const group of groupBy(arrows, (drawn) => `${drawn.arrow.packet.sent} ${nameOf(drawn)}`).values()) {
+  for (const group of Map.groupBy(arrows, (drawn) => `${drawn.arrow.packet.sent} ${nameOf(drawn)}`).values()) {
     const name = nameOf(group[0]!);
     const size = { width: widthOf(scene, name, NAME_SIZE_PX) + 4, height: NAME_SIZE_PX + 2 };
     const others = arrows.filter((drawn) => nameOf(drawn) !== name).map(lineOf);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { pointsOf, type Extent } from './order-line.ts';
 
@@ -21,12 +21,12 @@ test('a long operation takes effect after its predecessors and leaves room for i
   ).toEqual([30, 50, 50]);
 });
 
-test('for a legal order, the line never goes backwards and every point is on its bar', { tags: 'slow' }, () => {
+test('for a legal order, the line never goes backwards and every point is on its bar', { tags: 'slow' }, async () => {
   const bars = fc.array(
     fc.tuple(fc.nat(1_000), fc.nat(200), fc.boolean(), fc.double({ min: 0, max: 1, noNaN: true })),
     { minLength: 1, maxLength: 40 },
   );
-  fc.assert(
+  await fc.assert(
     fc.property(bars, (drawn) => {
       // Each operation takes effect at some point on its bar, so sorting by those points gives a legal order.
       const order = drawn

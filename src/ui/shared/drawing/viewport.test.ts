@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Viewport } from '#app/screen/timeline.ts';
 import { mergeNeighbours, laneAt, laneUnder, layoutOf, rowsFor, alongAndAcross } from './layout.ts';
@@ -12,8 +12,8 @@ const viewports = fc.record({
 const at = (start: number, scale = 2, extent = 1_000): Viewport => ({ start, scale, extent });
 
 describe('the viewport', () => {
-  test('zooming keeps the time under the pointer, where the run allows it', () => {
-    fc.assert(
+  test('zooming keeps the time under the pointer, where the run allows it', async () => {
+    await fc.assert(
       fc.property(viewports, fc.double({ min: 0.2, max: 5, noNaN: true }), fc.nat(100), (viewport, factor, percent) => {
         const pixel = (percent / 100) * viewport.extent;
         const next = zoomed(viewport, factor, pixel, Infinity);
@@ -30,8 +30,8 @@ describe('the viewport', () => {
     expect(panned(at(100), -1e9, 1_000).start).toBeCloseTo(-7);
   });
 
-  test('fit shows everything', () => {
-    fc.assert(
+  test('fit shows everything', async () => {
+    await fc.assert(
       fc.property(viewports, fc.integer({ min: 50, max: 500_000 }), (viewport, head) => {
         const fit = fitted(viewport, 0, head);
         expect(pixelAt(fit, 0)).toBeGreaterThanOrEqual(0);
@@ -40,8 +40,8 @@ describe('the viewport', () => {
     );
   });
 
-  test('the followed time stays in view', () => {
-    fc.assert(
+  test('the followed time stays in view', async () => {
+    await fc.assert(
       fc.property(viewports, fc.nat(60_000), fc.boolean(), (viewport, time, smooth) => {
         const pixel = pixelAt(following(viewport, time, smooth), time);
         expect(pixel).toBeGreaterThanOrEqual(-0.001);
@@ -67,8 +67,8 @@ describe('layout', () => {
     expect(alongAndAcross(layoutOf(390, 600, 6, true), 10, 20)).toEqual([20, 10]);
   });
 
-  test('labels never overlap', () => {
-    fc.assert(
+  test('labels never overlap', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.record({ along: fc.nat(800), length: fc.integer({ min: 10, max: 120 }) })), (labels) => {
         const taken: (readonly [number, number])[][] = [[], []];
         rowsFor(labels, taken);

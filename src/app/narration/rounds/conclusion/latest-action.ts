@@ -5,7 +5,6 @@ import { rosterOf } from '#app/plugins/plugin-view.ts';
 import { cutAfter, type Branch } from '#app/run/branch.ts';
 import { startsOfActions } from '#app/run/user-actions.ts';
 import { displayWidth } from '#base/display-width.ts';
-import { groupBy } from '#base/maps.ts';
 import { joinSentences } from '#base/prose.ts';
 import { stopsRequests } from '#model/clients.ts';
 import { WIDEST_HEADLINE, type EndOfRun, type Statement } from '#model/story/conclusion.ts';
@@ -165,7 +164,7 @@ function describeChanges(voice: Voice, before: World, world: World): readonly st
   // A further cut can make another side the largest, although none of its servers has come back.
   const isBack = (node: NodeId): boolean =>
     was(node) !== 'cutOff' || linksOf(world, node, servers).length > linksOf(before, node, servers).length;
-  return [...groupBy(servers, is)].flatMap(([status, nodes]) => {
+  return [...Map.groupBy(servers, is)].flatMap(([status, nodes]) => {
     const changed = nodes.filter((node) => was(node) !== status && (status !== 'up' || isBack(node)));
     return changed.length === 0 ? [] : serverStatusStrings[voice.language][status](status === 'up' ? changed : nodes);
   });

@@ -3,7 +3,6 @@ import { conclusionStrings } from '#app/narration/rounds/strings/en-conclusion.t
 import type { Voice } from '#app/narration/rounds/voice.ts';
 import type { Branch } from '#app/run/branch.ts';
 import { timeoutsAt } from '#app/run/timeouts.ts';
-import { groupBy } from '#base/maps.ts';
 import { raisedTimes } from '#model/changed-settings.ts';
 import type { Conclusion, EndOfRun, Summary } from '#model/story/conclusion.ts';
 import { SETTING_KEYS } from '#model/setting-names.ts';
@@ -24,7 +23,7 @@ export function tellTimeouts(
   const timeouts = timeoutsAt(branch, world.seq).filter(
     ({ op, seq }) => (counted?.has(op) ?? !background.has(op)) && seq >= (lastRequest?.invoked.seq ?? 0),
   );
-  const groups = groupBy(timeouts, ({ limits }) => limits.map(({ key }) => key).join());
+  const groups = Map.groupBy(timeouts, ({ limits }) => limits.map(({ key }) => key).join());
   return [...groups.values()].map((group) => {
     const { op, limits } = group[0]!;
     const only = group.length === 1 ? operations.find((one) => one.op === op) : undefined;

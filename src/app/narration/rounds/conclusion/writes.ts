@@ -2,7 +2,6 @@
 import { conclusionStrings, type ConclusionStrings } from '#app/narration/rounds/strings/en-conclusion.ts';
 import type { Voice } from '#app/narration/rounds/voice.ts';
 import { displayWidth } from '#base/display-width.ts';
-import { groupBy } from '#base/maps.ts';
 import { joinSentences, withFullStop } from '#base/prose.ts';
 import type { Operation } from '#checks/history.ts';
 import { hasSucceeded, WIDEST_HEADLINE } from '#model/story/conclusion.ts';
@@ -114,7 +113,7 @@ function knowledgeOf({ fate, isKnown }: WriteStatus, told: Outcome | null): Know
 }
 
 function groupByWording(accounts: readonly Account[]): readonly (readonly Account[])[] {
-  return [...groupBy(accounts, (account) => `${account.knowledge} ${account.say([''])}`).values()];
+  return [...Map.groupBy(accounts, (account) => `${account.knowledge} ${account.say([''])}`).values()];
 }
 
 export const inLogOrder = (accounts: readonly Account[]): readonly Account[] =>

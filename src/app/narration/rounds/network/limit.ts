@@ -1,12 +1,11 @@
 /** Tells that the lab has dropped messages because a buffer or its whole network is full, and what fills it. */
 import type { Filler, NetworkStrings } from '#app/narration/rounds/strings/en-network.ts';
-import { groupBy } from '#base/maps.ts';
 import { isBufferOverflow, isOverLimit, LIMITS, type Moment, type Packet, type World } from '#model/world.ts';
 
 /** The messages for paused nodes count together, and all others by their link. */
 function findFiller({ nodes }: World, packets: readonly Packet[]): Filler {
   const isForPaused = ({ to }: Packet): boolean => nodes[to]?.status === 'paused';
-  const groups = groupBy(packets, (one) => (isForPaused(one) ? '' : String([one.from, one.to].toSorted())));
+  const groups = Map.groupBy(packets, (one) => (isForPaused(one) ? '' : String([one.from, one.to].toSorted())));
   const most = [...groups.values()].reduce((a, b) => (b.length > a.length ? b : a));
   const { from, to } = most[0]!;
   return isForPaused(most[0]!)

@@ -4,7 +4,6 @@ import type { Beat } from '#app/narration/rounds/beats.ts';
 import { describeMessages, nameOf } from '#app/narration/rounds/fault-text.ts';
 import type { MessageGroup } from '#app/narration/rounds/strings/en-network.ts';
 import type { Voice } from '#app/narration/rounds/voice.ts';
-import { groupBy } from '#base/maps.ts';
 import { joinSentences } from '#base/prose.ts';
 import type { PacketId } from '#model/ids.ts';
 import { linkId, type Moment, type Packet, type World } from '#model/world.ts';
@@ -69,7 +68,7 @@ export function composeLine(voice: Voice, round: OpenRound): NetworkLine | null 
 
 /** `named` are the messages of the line's earlier sentences. */
 function describe(voice: Voice, packets: readonly Packet[], named: readonly Packet[] = []): readonly MessageGroup[] {
-  const groups = [...groupBy(packets, (packet) => nameOf(voice, packet)).values()];
+  const groups = [...Map.groupBy(packets, (packet) => nameOf(voice, packet)).values()];
   const resemblesNamed = (packet: Packet): boolean =>
     named.some(
       (one) => one.from === packet.from && one.to === packet.to && nameOf(voice, one) === nameOf(voice, packet),

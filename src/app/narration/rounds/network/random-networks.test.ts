@@ -2,7 +2,7 @@
  * The first story of each core subject, on random bad networks.
  * @module-tag slow
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { shownSentences } from '#app/narration/rounds/beat-text.ts';
 import { beatsOfRounds } from '#app/narration/rounds/narrator.ts';
@@ -62,7 +62,7 @@ describe.each(Object.entries({ raft, paxos, zab, 'two-phase': twoPhase, ring }))
     for (const note of ['commit-learned on AppendEntries', 'better-vote on Notification']) main.delete(note);
     expect(main.size).toBeGreaterThan(5);
     await fc.assert(
-      fc.asyncProperty(latencies, clocks, seeds, async (latency, clock, seed) => {
+      fc.property(latencies, clocks, seeds, async (latency, clock, seed) => {
         const scenario = storyOn(plugin, { latency }, clock, seed);
         const told = await tell(plugin, scenario, UNTIL_MS);
         const shown = await notesShown(scenario, told);
@@ -79,7 +79,7 @@ describe.each(Object.entries({ raft, paxos, zab, 'two-phase': twoPhase, ring }))
     const faults = fc.oneof(clocks, fc.constantFrom('0ms slow n1-n3 700ms', '0ms hold n1-n3', '0ms lossy n1-n2 60%'));
     const kinds = new Set<string>();
     await fc.assert(
-      fc.asyncProperty(networks, faults, seeds, async (network, fault, seed) => {
+      fc.property(networks, faults, seeds, async (network, fault, seed) => {
         const claims = checkNetworkClaims(plugin, await tell(plugin, storyOn(plugin, network, fault, seed), UNTIL_MS));
         for (const { kind } of claims) kinds.add(kind);
         expect(claims.filter(({ isTrue }) => !isTrue)).toEqual([]);

@@ -2,7 +2,6 @@
  * Chooses the messages that get an arrow: those that are new or narrated, with their causes, their responses and the
  * rest of their broadcasts. A heartbeat is drawn only if it has a visible effect.
  */
-import { groupBy } from '#base/maps.ts';
 import { isLost, isResponse, type Message } from './messages.ts';
 
 export interface Emphasis {
@@ -55,7 +54,7 @@ export function isBackground(
 
 function relate(sent: readonly Message[]): Relations {
   const receivedAt = new Map(sent.filter(({ fate }) => fate === 'received').map((one) => [one.ended, one]));
-  const sentAt = groupBy(sent, (message) => message.sent);
+  const sentAt = Map.groupBy(sent, (message) => message.sent);
   return {
     causeOf: (message) => receivedAt.get(message.sent),
     responsesTo: ({ fate, ended }) => (fate === 'received' ? (sentAt.get(ended)?.filter(isResponse) ?? []) : []),

@@ -1,7 +1,6 @@
 /** What a diagram marks besides messages and roles: decisions, timers and cuts in the network. */
 import { isBuiltIn } from '#app/plugins/notation.ts';
 import { countWhile } from '#base/binary-search.ts';
-import { groupBy } from '#base/maps.ts';
 import { stringOrJson } from '#base/value-text.ts';
 import type { NodeId } from '#model/protocol.ts';
 import type { DecisionFact } from '#model/stage-view.ts';
@@ -36,7 +35,7 @@ export interface Cut extends Stretch {
 export function listDecisions(excerpt: Excerpt): readonly Decision[] {
   const { branch, tracks, start, end } = excerpt;
   if (excerpt.hidesDecisions === true || tracks.view.decisionsAreRoutine === true) return [];
-  const newSlots = groupBy(between(tracks.decisions, start, end), ({ seq }) => seq);
+  const newSlots = Map.groupBy(between(tracks.decisions, start, end), ({ seq }) => seq);
   const decisions: Decision[] = [];
   for (let seq = start; seq <= end; seq++) {
     const { node, effects } = branch.moments[seq]!;
@@ -90,7 +89,10 @@ function wordDecision(
 export function mergeFoldedDecisions({ rounds, strings }: Excerpt, folded: readonly Decision[]): readonly Decision[] {
   const shown = rounds.filter(({ isFolded }) => !isFolded);
   const foldOf = (seq: number): number => countWhile(shown.length, (index) => shown[index]!.events[0]! <= seq);
-  const groups = groupBy(folded, ({ seq, node, text, entries }) => `${foldOf(seq)} ${node} ${entries?.kind ?? text}`);
+  const groups = Map.groupBy(
+    folded,
+    ({ seq, node, text, entries }) => `${foldOf(seq)} ${node} ${entries?.kind ?? text}`,
+  );
   return [...groups.values()].flatMap((group) => {
     if (group[0]!.entries === undefined) return group.slice(-1);
     const merged: Decision[] = [];

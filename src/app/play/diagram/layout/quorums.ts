@@ -1,7 +1,7 @@
 /** Finds the messages on which a quorum rests. A decision that is drawn without them would seem to need fewer servers. */
 import { groupOf } from '#app/narration/rounds/beat-text.ts';
 import type { Beat } from '#app/narration/rounds/beats.ts';
-import { cachedPerObject, groupBy } from '#base/maps.ts';
+import { cachedPerObject } from '#base/maps.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { linkId } from '#model/world.ts';
 import type { Excerpt } from './excerpt.ts';
@@ -16,7 +16,7 @@ export function findCountedArrivals(
 ): ReadonlySet<number> {
   const beats = excerpt.rounds.flatMap((round) => (round.isFolded ? [] : round.beats));
   const received = messages.filter(({ fate }) => fate === 'received').sort((a, b) => a.ended - b.ended);
-  const byLink = groupBy(received, ({ from, to }) => linkId(from, to));
+  const byLink = Map.groupBy(received, ({ from, to }) => linkId(from, to));
   const arrivals = new Set<number>();
   const counting = beats.filter((beat) => beat.line.quorum !== undefined || endsCount(excerpt, beat));
   for (const { seq, node } of [...decisions, ...counting]) {
@@ -59,7 +59,7 @@ function findEqualResponses(received: readonly Message[], seq: number): readonly
   const last = received.find(({ ended }) => ended === seq);
   if (last?.kind !== 'reply') return [];
   const equal = received.filter(({ to, ended, content }) => to === last.to && ended < seq && content === last.content);
-  return [...groupBy(equal, ({ from }) => from).values()].map(([first]) => first!);
+  return [...Map.groupBy(equal, ({ from }) => from).values()].map(([first]) => first!);
 }
 
 /** The page makes a new layout after every round, and a server's summary can take as long as reading its log. */

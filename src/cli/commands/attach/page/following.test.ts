@@ -4,7 +4,7 @@
  */
 import { sampleSeeds } from '#testing/checkers/random-checks.ts';
 import { Writable } from 'node:stream';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { openFileText, sharedRun } from '#app/site/address/address.ts';
 import { nodeFaults, packetFaults } from '#app/play/faults/faults.ts';
@@ -54,6 +54,8 @@ function expectPresent(page: Follower, { live }: Session): void {
   expect(page.lab.trace()).toEqual(live.trace());
 }
 
+const SEEDS = await sampleSeeds(5);
+
 describe('following', () => {
   test('the page follows the run with a lag of less than 0.1 s', async () => {
     const { session, page } = await begun(numberedBroadcast({ hasMistake: false }), '--rate', '100');
@@ -102,7 +104,7 @@ describe('following', () => {
     }
   });
 
-  test.each(sampleSeeds(5).map((seed, index) => [seed, index] as const))(
+  test.each(SEEDS.map((seed, index) => [seed, index] as const))(
     'even with delayed commands, the run advances only while it is playing and no dialog is open (seed %i)',
 
     async (seed, index) => {
@@ -113,7 +115,7 @@ describe('following', () => {
         fc.nat(150),
         fc.constantFrom(0, 40, 200),
       );
-      const property = fc.asyncProperty(fc.array(gesture, { maxLength: 7, size: 'max' }), async (gestures) => {
+      const property = fc.property(fc.array(gesture, { maxLength: 7, size: 'max' }), async (gestures) => {
         lab.openDialog(null);
         lab.play();
         await pass(500);
@@ -365,7 +367,9 @@ describe('acting in the past', () => {
     let lives = 0;
     const chancy = greeting((system) => {
       const life = (lives += 1);
-      return (line) => void (line.includes('"src":"c') && system.write(JSON.stringify({ dest: 'n0', body: { life } })));
+      return (line) => {
+        if (line.includes('"src":"c')) system.write(JSON.stringify({ dest: 'n0', body: { life } }));
+      };
     });
     const { session, page } = await stopped(chancy);
     await onTestClock(page.rerun(20, ['crash n1']));

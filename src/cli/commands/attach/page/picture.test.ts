@@ -1,5 +1,5 @@
 /** Tests the view with scripted output, so no programs are needed. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { extend, firstBranch, type Branch } from '#app/run/branch.ts';
 import { clusterOf } from '#app/plugins/plugin-view.ts';
@@ -100,12 +100,12 @@ test('a message shows its body as written, and a repetition is marked', () => {
   expect(second).toMatchObject({ label: 'again: tell 1' });
 });
 
-test('any program output can be shown, truncated to a limited length', { tags: 'slow' }, () => {
+test('any program output can be shown, truncated to a limited length', { tags: 'slow' }, async () => {
   const body = fc.dictionary(
     fc.constantFrom('type', 'in_reply_to', '__proto__', 'x'),
     fc.oneof(fc.jsonValue(), fc.constant('y'.repeat(20_000))),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(body, (fields) => {
       const branch = after([`say n0 # state ${JSON.stringify(fields)}`, send('n0', 'n1', fields)]);
       const [was, moment] = branch.moments.slice(-2);

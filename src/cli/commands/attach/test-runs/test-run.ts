@@ -45,7 +45,10 @@ export class Tester {
     const said = new Set<string>();
     this.setup = setup;
     this.free = jobs;
-    this.warn = (line) => void (said.size < said.add(line).size && warn(line));
+    this.warn = (line) => {
+      if (!said.has(line)) warn(line);
+      said.add(line);
+    };
   }
 
   /** Rejects with BadInput if a program does not start. */

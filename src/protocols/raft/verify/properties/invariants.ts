@@ -125,10 +125,10 @@ export const INVARIANTS = {
     const known = old.leading?.peers;
     const peers = now.leading?.peers;
     if (!sameTerm || known === undefined || known === peers) return null;
-    for (const of in peers) {
-      const before = known[of]?.matchIndex ?? 0;
-      const after = peers[of]!.matchIndex;
-      if (after < before) return decrease(node, 'matchIndex', before, after, of);
+    for (const peer in peers) {
+      const before = known[peer]?.matchIndex ?? 0;
+      const after = peers[peer]!.matchIndex;
+      if (after < before) return decrease(node, 'matchIndex', before, after, peer);
     }
     return null;
   }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { ballotAbove, ballotLabel, ballotOf, ballotText, NO_BALLOT, proposerOf, roundOf } from './ballot.ts';
 
@@ -11,8 +11,8 @@ test('a ballot encodes its proposer and its round', () => {
   expect([proposerOf(NO_BALLOT, servers), ballotText(NO_BALLOT), ballotLabel(NO_BALLOT)]).toEqual([null, '–', '–']);
 });
 
-test('ballotAbove returns the proposer’s smallest ballot above the given one', () => {
-  fc.assert(
+test('ballotAbove returns the proposer’s smallest ballot above the given one', async () => {
+  await fc.assert(
     fc.property(fc.integer({ min: 0, max: 10_000 }), fc.constantFrom(...servers), (seen, proposer) => {
       const next = ballotAbove(seen, proposer, servers);
       expect(next).toBeGreaterThan(seen);

@@ -1,5 +1,5 @@
 import { EMPTY_TABLE, tableOf, toObject } from '#base/key-table.ts';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { keyValueCommands as language } from './key-value.ts';
 import { describe, expect, test } from 'vitest';
 import {
@@ -25,8 +25,8 @@ const command: fc.Arbitrary<KeyValueCommand> = fc.oneof(
   fc.record({ op: fc.constant('delete' as const), key: word }),
 );
 
-test('parse is the inverse of print', () => {
-  fc.assert(
+test('parse is the inverse of print', async () => {
+  await fc.assert(
     fc.property(command, (one) => {
       expect(language.parse(language.print(one))).toEqual(one);
     }),
@@ -81,8 +81,8 @@ describe('the store', () => {
     expect(run(['cas x null 1', 'get constructor', 'delete toString']).results).toEqual([false, null, false]);
   });
 
-  test('has the same effect on an object and on a table, and mutates neither', () => {
-    fc.assert(
+  test('has the same effect on an object and on a table, and mutates neither', async () => {
+    await fc.assert(
       fc.property(fc.dictionary(word, word), command, (store, one) => {
         const before = { ...store };
         const [next, result] = execute(tableOf(store), one);

@@ -1,5 +1,5 @@
 /** Tests dotted version vectors against the published cases of dvvset.erl and against explicit causal histories. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { existsSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { dvvText, join, lww, newList, sync, update, values, type Dvv } from './dvv.ts';
@@ -83,8 +83,8 @@ const step = fc.oneof(
   fc.record({ what: fc.constant('sync' as const), replica: fc.nat(2), client: fc.nat(2) }),
 );
 
-test('any mix of reads, writes and syncs matches causal histories: no false conflicts and no lost siblings', () => {
-  fc.assert(
+test('any mix of reads, writes and syncs matches causal histories: no false conflicts and no lost siblings', async () => {
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 40 }), (steps) => {
       const versions = new Map<string, Version>();
       const replicas: Replica[] = Array.from({ length: 3 }, () => ({ clock: null, known: new Set<string>() }));

@@ -4,7 +4,6 @@
  * service recovered. Later faults are examined first, so one that is never repaired does not collect the harm of all
  * that follow it.
  */
-import { groupBy } from '#base/maps.ts';
 import { nodesOf } from '#model/choice-nodes.ts';
 import type { ServiceFacts, Unserved } from '#model/load/load-headline.ts';
 import { BUCKET_MS } from '#model/load/load.ts';
@@ -50,7 +49,7 @@ export function findIncidents(facts: ServiceFacts): { incidents: readonly Incide
   const suspects = groupFaults([...faults, ...otherChanges(facts.marks, facts.clients)], facts.outages);
   const changes = suspects.flatMap(({ from, to }) => [from, to]);
   const requests = facts.unserved.filter(({ outcome }) => outcome !== 'waiting' || facts.waiting > 0).sort(byStart);
-  const traced = groupBy(requests, (request) => {
+  const traced = Map.groupBy(requests, (request) => {
     const causes = suspects.length > 1 ? causesOf(request, suspects) : [];
     return causes.length > 1 ? 'several' : (causes[0] ?? 'none');
   });

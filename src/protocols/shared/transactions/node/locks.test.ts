@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { parseTransaction } from '#protocols/shared/transactions/text/commands.ts';
 import {
@@ -56,12 +56,12 @@ test('an in-doubt transaction reacquires each lock only once', () => {
   expect(lockHolders(ask(table, 'b', 'get x'))).toEqual(['a', 'b']);
 });
 
-test('an exclusive lock is never shared, and no transaction waits without a conflict', { tags: 'slow' }, () => {
+test('an exclusive lock is never shared, and no transaction waits without a conflict', { tags: 'slow' }, async () => {
   const step = fc.record({
     tid: fc.constantFrom('a', 'b', 'c', 'd'),
     ops: fc.constantFrom('put x 1', 'get x', 'get x; put y 1', 'get y; get x', 'put x 1; put y 1'),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 30 }), (steps) => {
       let table = NO_LOCKS;
       for (const { tid, ops } of steps) {

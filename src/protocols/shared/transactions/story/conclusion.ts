@@ -1,5 +1,4 @@
 /** What the conclusions of two-phase and three-phase commit say about their transactions. */
-import { groupBy } from '#base/maps.ts';
 import { ranked, type EndOfRun, type Statement, type Summary } from '#model/story/conclusion.ts';
 import type { Language } from '#model/language.ts';
 import type { NodeId, Plain } from '#model/protocol.ts';
@@ -122,7 +121,7 @@ export function writeStatuses(
   language: Language,
 ): Summary['statusOf'] {
   const strings = commitConclusionStrings[language];
-  const byOperation = groupBy(transactions, operationOf);
+  const byOperation = Map.groupBy(transactions, operationOf);
   return ({ op, told }) => {
     const attempts = byOperation.get(op);
     if (attempts === undefined) return null;

@@ -30,10 +30,10 @@ test('each anomaly is explained, and each of its transactions links to its opera
   const lab = { store: createStore(() => ({ language: 'en' })) } as unknown as Lab;
   root.render(createElement(LabContext, { value: lab }, createElement(Anomalies, { opened, selected: 0, choose })));
   const found = page.getByRole('region', { name: 'Anomalies' });
-  await expect.element(found.getByRole('heading')).toHaveTextContent('G-single-item read skew');
+  await expect.element(found.getByRole('heading')).toMatchTextContent('G-single-item read skew');
   await expect
     .element(found.getByRole('listitem').first())
-    .toHaveTextContent("T1 before T2: T1 read y without T2's append of 1");
+    .toMatchTextContent("T1 before T2: T1 read y without T2's append of 1");
   await expect
     .element(found.getByRole('button', { name: /^T2 event 0, line 1/ }))
     .toHaveAttribute('aria-pressed', 'true');

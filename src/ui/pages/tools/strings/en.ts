@@ -34,7 +34,7 @@ const en = {
     },
   },
   commandLine: {
-    text: 'The package that contains this site is also a command-line tool and a library. It needs Node 22.12 or newer, or Node 20 from 20.19 on.',
+    text: 'The package that contains this site is also a command-line tool and a library. It needs Node 26 or newer.',
     reference: 'All commands and flags',
     uses: [
       {

@@ -31,15 +31,15 @@ test(
   async () => {
     lab.openDialog({ type: 'scenario' });
     await plan.fill(PLAN);
-    await expect.element(page.getByRole('alert'), PATIENT).toHaveTextContent(/line 4 of the plan/);
+    await expect.element(page.getByRole('alert'), PATIENT).toMatchTextContent(/line 4 of the plan/);
     await protocol.selectOptions('paxos');
-    await expect.element(page.getByRole('alert'), PATIENT).toHaveTextContent(/line 1 of the plan/);
+    await expect.element(page.getByRole('alert'), PATIENT).toMatchTextContent(/line 1 of the plan/);
     await expect.element(plan, PATIENT).toHaveValue(PLAN);
     await protocol.selectOptions('two-phase');
     await expect
       .element(page.getByText(/^Line 3: there is no timer heartbeat; expected one of: votes/), PATIENT)
       .toBeVisible();
-    await expect.element(page.getByRole('alert'), PATIENT).toHaveTextContent(/line 4 of the plan/);
+    await expect.element(page.getByRole('alert'), PATIENT).toMatchTextContent(/line 4 of the plan/);
     await protocol.selectOptions('raft');
     await expect.element(plan, PATIENT).toHaveValue(PLAN);
     await page.getByRole('button', { name: 'Comment out this line' }).click();

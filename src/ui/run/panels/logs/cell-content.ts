@@ -1,6 +1,5 @@
 /** Decides what a cell of the log grid says and how it looks. */
 import { valueInPageNotation } from '#app/plugins/page-notation.ts';
-import { groupBy } from '#base/maps.ts';
 import { joinPhrases, withLabel } from '#base/prose.ts';
 import type { LogCell } from '#model/panels/panels.ts';
 import { isWithin, type IndexRange } from './columns.ts';
@@ -121,7 +120,7 @@ function nameRange(first: LogCell, last: LogCell, { strings, firstIndex, nameEpo
 function describePile({ node }: MarkedRow, { entries, deleted, isMixed }: Pile, context: CellContext): CellContent {
   const { strings, hasTwoLines, fits } = context;
   const [first, last] = [entries[0]!, entries.at(-1)!];
-  const byStatus = groupBy(entries, ({ cell, state, fate }) => {
+  const byStatus = Map.groupBy(entries, ({ cell, state, fate }) => {
     if (cell.isLostCommit) return 'lostCommit';
     return state === 'unsynced' && fate !== 'lost' ? state : (fate ?? state);
   });

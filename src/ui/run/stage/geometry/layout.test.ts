@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { along, border, laneBetween } from './lane.ts';
 import { roomOf } from './layout.ts';
@@ -30,8 +30,8 @@ describe('laneBetween', () => {
     expect(distance(along(lane, 1), lane.to)).toBeCloseTo(0);
   });
 
-  it('keeps both directions apart all the way', () => {
-    fc.assert(
+  it('keeps both directions apart all the way', async () => {
+    await fc.assert(
       fc.property(
         fc.constantFrom('n1', 'n2', 'n3', 'c1'),
         fc.constantFrom('n4', 'n5'),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { linksBetween } from '#kernel/partitions.ts';
 import type { World } from '#model/world.ts';
@@ -54,8 +54,8 @@ function misplaced(layout: Layout): readonly string[] {
     .map(({ id }) => id);
 }
 
-test('no node covers another, a slot or the title', { tags: 'slow' }, () => {
-  fc.assert(
+test('no node covers another, a slot or the title', { tags: 'slow' }, async () => {
+  await fc.assert(
     fc.property(fc.constantFrom(...ROOMS), anyPlan, (room, plan) => {
       expect(misplaced(layoutWhole(room, plan))).toEqual([]);
     }),
@@ -73,8 +73,8 @@ test('on a magnified stage, the tags stay clear of the labels of the sides', () 
   expect(Math.max(...bottoms)).toBeLessThan(room.height - 30);
 });
 
-test('in a partition, every node is on the ground of its side', { tags: 'slow' }, () => {
-  fc.assert(
+test('in a partition, every node is on the ground of its side', { tags: 'slow' }, async () => {
+  await fc.assert(
     fc.property(fc.constantFrom(...ROOMS), anyPlan, fc.nat(), (room, plan, bits) => {
       const nodes = [...plan.cast.servers, ...plan.cast.clients];
       const groups = [0, 1].map((side) => nodes.filter((_, i) => ((bits >> i) & 1) === side));

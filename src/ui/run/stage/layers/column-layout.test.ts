@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { layoutColumns } from './column-layout.ts';
 import { bodyOf, isFree } from '#ui/run/stage/geometry/free-space.ts';
@@ -20,10 +20,10 @@ test('requests flow from left to right on a desktop, and downwards on a phone', 
   expect(tall['s1']!.y).toBe(tall['s3']!.y);
 });
 
-test('nodes and their labels stay on the stage and do not overlap', { tags: 'slow' }, () => {
+test('nodes and their labels stay on the stage and do not overlap', { tags: 'slow' }, async () => {
   const count = (min: number, max: number) => fc.integer({ min, max });
   const rooms = fc.constantFrom(DESKTOP, PHONE, { width: 1408, height: 520 }, { width: 500, height: 300 });
-  fc.assert(
+  await fc.assert(
     fc.property(rooms, count(1, 4), count(0, 1), count(1, 4), count(1, 24), (room, users, front, back, servers) => {
       const columns = [names('f', front), names('lb', back), names('s', servers)];
       const { places, slots } = layoutColumns(room, names('c', users), columns, SIZES);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Link, World } from '#model/world.ts';
 import { groupsOf, isCut, separate, sizesText } from './groups.ts';
@@ -26,8 +26,8 @@ describe('groups', () => {
     expect(sizesText(groupsOf(servers, (a, b) => isCut(isolated, a, b)))).toBe('1 | 4');
   });
 
-  it('contain every server once, and keep connected servers together', () => {
-    fc.assert(
+  it('contain every server once, and keep connected servers together', async () => {
+    await fc.assert(
       fc.property(fc.uniqueArray(fc.tuple(fc.constantFrom(...servers), fc.constantFrom(...servers))), (pairs) => {
         const apart = (a: string, b: string) => pairs.some(([c, d]) => (c === a && d === b) || (c === b && d === a));
         const groups = groupsOf(servers, apart);

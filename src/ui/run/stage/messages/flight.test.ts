@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { parse } from '#model/text.ts';
 import type { Link, Loss, Moment, Packet, World } from '#model/world.ts';
@@ -55,8 +55,8 @@ describe('a message', () => {
     expect(flightsAt({ plugin, script: [], moments }, 1)[0]).toBe(flightsAt({ plugin, script: [], moments }, 0)[0]);
   });
 
-  it('never moves backwards or leaves its lane', () => {
-    fc.assert(
+  it('never moves backwards or leaves its lane', async () => {
+    await fc.assert(
       fc.property(
         fc.integer({ min: 0, max: 50 }),
         fc.array(fc.double({ min: 0, max: 300, noNaN: true })),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { boxAround, overlap } from '#base/geometry.ts';
 import { textWidth } from '#base/text-width.ts';
@@ -46,8 +46,8 @@ test('servers with room sit exactly at their tokens, clockwise from the top', ()
   expect(marksOf(dial, figure).ticks).toEqual([]);
 });
 
-test('crowded servers are pushed apart in their order, and stay on the stage', () => {
-  fc.assert(
+test('crowded servers are pushed apart in their order, and stay on the stage', async () => {
+  await fc.assert(
     fc.property(oneTokenEach, fc.constantFrom(...SIZES), (tokens, size) => {
       const { seats, seatRadius } = dialOf(size, figureOf(tokens).seats);
       expect(seats.toSorted((a, b) => a.turn - b.turn)).toEqual(seats.toSorted((a, b) => a.token - b.token));
@@ -80,8 +80,8 @@ test('the caption in the middle is wrapped on a phone', () => {
   expect(linesAt({ width: 366, height: 230 })).toEqual(['12 of 22', 'keys have', 'a new replica']);
 });
 
-test('every key lies on the ring, and no label covers a server or another label', () => {
-  fc.assert(
+test('every key lies on the ring, and no label covers a server or another label', async () => {
+  await fc.assert(
     fc.property(oneTokenEach, fc.array(turn, { maxLength: 30 }), fc.constantFrom(...SIZES), (tokens, at, size) => {
       const figure = figureOf(tokens, at);
       const dial = dialOf(size, figure.seats);

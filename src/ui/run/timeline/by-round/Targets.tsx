@@ -9,7 +9,6 @@ import type { Route } from '#app/play/diagram/geometry/routes.ts';
 import { boxBetween } from '#base/geometry.ts';
 import { isLost } from '#app/play/diagram/layout/messages.ts';
 import type { Strip } from '#app/play/diagram/strip.ts';
-import { groupBy } from '#base/maps.ts';
 import { joinPhrases } from '#base/prose.ts';
 import { timelineStrings, type TimelineStrings } from '#ui/run/timeline/strings/en.ts';
 import { useController } from '#ui/run/use-controller.ts';
@@ -31,7 +30,7 @@ export function Targets({ strip: { grid, pen, headSize }, routes, current, onRev
   const [focused, setFocused] = useState<number | null>(null);
   const columns = grid.columns.filter(({ title, arrows }) => title !== '' || arrows.length > 0);
   const tabStop = columns.find(({ seq }) => seq === focused) ?? current ?? columns[0];
-  const routesOf = groupBy(routes, ({ message }) => grid.columnOf(message.sent));
+  const routesOf = Map.groupBy(routes, ({ message }) => grid.columnOf(message.sent));
   const focus = (column: PlacedColumn): void => {
     setFocused(column.seq);
     if (!reachedByPointer()) onReveal(column);

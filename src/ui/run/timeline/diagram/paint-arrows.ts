@@ -2,7 +2,6 @@
  * Paints messages as lines from send to delivery. Lost messages end in a cross and held ones in a bar. A dot marks each
  * message's position at the current time.
  */
-import { groupBy } from '#base/maps.ts';
 import type { Millis } from '#model/protocol.ts';
 import { laneAt } from '#ui/shared/drawing/layout.ts';
 import { paintCross } from './paint-lanes.ts';
@@ -64,7 +63,7 @@ export function paintArrows(scene: Scene): void {
 }
 
 function byStroke(scene: Scene, drawn: readonly Drawn[]): ReadonlyMap<string, readonly Drawn[]> {
-  return groupBy(drawn, ({ arrow }) => strokeOf(scene, arrow));
+  return Map.groupBy(drawn, ({ arrow }) => strokeOf(scene, arrow));
 }
 
 /** Encodes colour, width, dash and opacity as one key, so that lines with the same style share a path. */

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { extend, firstBranch, type Branch } from '#app/run/branch.ts';
 import { apply } from '#kernel/kernel.ts';
@@ -71,8 +71,8 @@ const plans = fc
   .map((lines) => lines.map(([at, text]) => `${at}ms ${text}`).join('\n'));
 
 describe('tracks', () => {
-  test('are the same whether built incrementally or all at once', { tags: 'slow' }, () => {
-    fc.assert(
+  test('are the same whether built incrementally or all at once', { tags: 'slow' }, async () => {
+    await fc.assert(
       fc.property(plans, fc.array(fc.integer({ min: 1, max: 40 }), { maxLength: 20 }), (plan, steps) => {
         const branch = lived(plan, 220);
         expect(drawnUp(branch, steps)).toEqual(drawnUp(branch));
@@ -102,8 +102,8 @@ describe('tracks', () => {
     expect(drawnUp(unpromised).violations.filter(({ property }) => property === null)).toEqual([]);
   });
 
-  test('have an arrow for every packet that ends at its delivery or loss', { tags: 'slow' }, () => {
-    fc.assert(
+  test('have an arrow for every packet that ends at its delivery or loss', { tags: 'slow' }, async () => {
+    await fc.assert(
       fc.property(plans, (plan) => {
         const branch = lived(plan, 220);
         const { arrows, open, length } = drawnUp(branch);

@@ -22,7 +22,7 @@ export const table = translate<typeof toolsStrings>('tools', {
     exercise: { title: '创建练习', text: '把当前运行做成一道题或一项任务，再用链接分享。' },
   },
   commandLine: {
-    text: '本站的软件包也可以用作命令行工具和库，需要 Node 22.12 或更高版本，或者不低于 20.19 的 Node 20。',
+    text: '本站的软件包也可以用作命令行工具和库，需要 Node 26 或更高版本。',
     reference: '全部命令和参数',
     uses: [
       {

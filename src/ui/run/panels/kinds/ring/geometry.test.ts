@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { RingArc, RingKey } from '#model/panels/panels.ts';
 import { lengthOf } from '#ui/run/panels/kinds/lanes/layout.ts';
@@ -55,8 +55,8 @@ test('an arc that wraps around counts both parts, and one that ends where it beg
   ).toEqual([0.2, 0.3, 1]);
   expect([0.95, 0.1, 0.9, 0.5].map((at) => isOn({ from: 0.9, to: 0.1 }, at))).toEqual([true, true, false, false]);
 });
-test('every position is on exactly one arc, and the arcs add up to a full turn', () => {
-  fc.assert(
+test('every position is on exactly one arc, and the arcs add up to a full turn', async () => {
+  await fc.assert(
     fc.property(places(1, 40), fc.double({ min: 0, max: 0.9999, noNaN: true }), (ends, at) => {
       const arcs = ring(ends, ['a', 'b']);
       expect(arcs.filter((arc) => isOn(arc, at))).toHaveLength(1);
@@ -87,8 +87,8 @@ test('in a wide panel the owners are beside a ring, while a line takes the full 
   expect([530, 900].map((width) => roomOf('ring', width, true).beside)).toEqual([false, true]);
   expect(roomOf('slots', 900)).toEqual({ width: 900, beside: false });
 });
-test('every owner is labelled at its longest arc, and labels do not overlap', () => {
-  fc.assert(
+test('every owner is labelled at its longest arc, and labels do not overlap', async () => {
+  await fc.assert(
     fc.property(places(1, 40), fc.integer({ min: 1, max: 9 }), fc.constantFrom(240, 300, 400), (ends, count, width) => {
       const arcs = ring(
         ends,
@@ -126,8 +126,8 @@ test('a label fits only in an arc that is long enough', () => {
     arcMiddle(100, { from: 0, to: 0.9 }, 'n1 n2').fits,
   ]).toEqual([true, false, false]);
 });
-test('nearby keys are stacked in rows, and their labels cover nothing', () => {
-  fc.assert(
+test('nearby keys are stacked in rows, and their labels cover nothing', async () => {
+  await fc.assert(
     fc.property(places(1, 14), fc.constantFrom(240, 300, 400), (at, width) => {
       const circle = circleOf(width, []);
       const keys = keysInside(

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { ShardCell, ShardRow, ShardsPanel } from '#model/panels/shards-panel.ts';
 import { fitCell, layoutGrid } from './layout.ts';
@@ -43,9 +43,9 @@ test('a phone leaves out empty shards at rest, unless all are empty', () => {
   expect(labels(cellOf(), cellOf())).toEqual(['shard 0', 'shard 1']);
 });
 
-test('a cell shows its first keys, and counts the others', () => {
+test('a cell shows its first keys, and counts the others', async () => {
   const texts = fc.array(fc.string({ minLength: 1, maxLength: 30 }), { minLength: 1, maxLength: 40 });
-  fc.assert(
+  await fc.assert(
     fc.property(texts, fc.constantFrom(LAPTOP, PHONE), fc.integer({ min: 1, max: 4 }), (keys, size, groups) => {
       const cell = cellOf(...keys);
       const { lines, more } = fitCell(cell, layoutGrid(gridOf([cell], groups), size));

@@ -1,0 +1,17 @@
+// Node runs the project's TypeScript itself. This adds what it lacks.
+import { readFileSync } from 'node:fs';
+import module from 'node:module';
+
+/** Imports a file as text with `?raw`, as Vite does. @type {import('node:module').LoadHookSync} */
+const loadText = (url, context, nextLoad) => {
+  if (!url.startsWith('file:') || !new URL(url).searchParams.has('raw')) return nextLoad(url, context);
+  const text = readFileSync(new URL(url), 'utf8');
+  return { format: 'module', source: `export default ${JSON.stringify(text)};`, shortCircuit: true };
+};
+
+/** Call this in each thread before it imports any TypeScript. */
+export function prepareForSources() {
+  // Without the cache, Node would strip the types of every file at each start.
+  module.enableCompileCache();
+  module.registerHooks({ load: loadText });
+}
