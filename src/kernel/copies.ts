@@ -58,7 +58,7 @@ export function draftOfRecord<S, D>({
 }
 
 /**
- * In Node 20 every spread gives its copy a new object shape, and a spread that has seen more than four shapes is several
+ * In V8 a spread can give its copy a new object shape, and a spread that has seen more than four shapes is several
  * times slower. `Object.assign` is always slow, but it returns to the first shape.
  */
 const SPREADS_IN_A_ROW = 3;
