@@ -12,7 +12,7 @@ import { listCoreFiles } from '#tools/site/offline-packs.ts';
 import { linkChunks } from './link-chunks.ts';
 
 /** The workers repeat much of the page's code, which a window of 16 MB finds and gzip does not. */
-const BROTLI = { params: { [constants.BROTLI_PARAM_QUALITY]: 8, [constants.BROTLI_PARAM_LGWIN]: 24 } };
+const BROTLI = { params: { [constants.BROTLI_PARAM_QUALITY]: 9, [constants.BROTLI_PARAM_LGWIN]: 24 } };
 
 /** `leftOut` names the chunks that neither template contains. The core one has only what the site keeps for offline use. */
 export async function writeTemplates(site: string, leftOut: readonly string[]): Promise<void> {
