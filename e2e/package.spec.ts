@@ -17,6 +17,8 @@ test.describe.configure({ mode: 'default' });
 const folder = mkdtempSync(join(tmpdir(), 'consensus lab '));
 const project = join(folder, 'my project');
 const servers: ChildProcess[] = [];
+/** Playwright sets FORCE_COLOR, and Node prints a warning if NO_COLOR is set too. */
+const env = { ...process.env, FORCE_COLOR: undefined };
 
 interface Ended {
   readonly code: number;
@@ -26,7 +28,7 @@ interface Ended {
 
 function ended(program: string, words: readonly string[], cwd: string): Promise<Ended> {
   return new Promise((resolve) => {
-    const child = execFile(program, words, { cwd, maxBuffer: 1e8 }, (_error, out, err) =>
+    const child = execFile(program, words, { cwd, env, maxBuffer: 1e8 }, (_error, out, err) =>
       resolve({ code: child.exitCode ?? -1, out, err }),
     );
   });
