@@ -163,6 +163,7 @@ function FlagButton({
   const button = useRef<HTMLButtonElement>(null);
   const [flag] = flags;
   const alone = flags.length === 1;
+  const actions = flags.map(({ text, at }) => strings.flag(text, at));
   const canEdit = useControl(canEditSteps);
   const movable = alone && canEdit && flag.error === null ? flag : null;
   const { handlers, onKeyDown: drag, wasDragged } = useFlagDrag(movable, diagram, moving, setMoving, onMove);
@@ -179,7 +180,7 @@ function FlagButton({
         aria-haspopup="dialog"
         aria-expanded={open}
         title={movable !== null ? strings.flagHint : undefined}
-        aria-label={joinClauses(flags.map((one) => strings.flag(one.text, one.at)))}
+        aria-label={joinClauses(alone ? actions : [strings.faults(flags.length), ...actions])}
         {...handlers}
         onFocus={onFocus}
         onKeyDown={(event) => {
