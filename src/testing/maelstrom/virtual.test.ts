@@ -108,9 +108,13 @@ test.each<[string, ProtocolPlugin]>([
   ['multi-paxos', multiPaxos],
   ['zab', zab],
 ])('%s is linearizable under random faults', { tags: 'slow' }, async (_name, plugin) => {
-  const { verdict, firstBad, done, errors } = await run(plugin, 1);
-  expect([verdict, firstBad, errors]).toEqual([true, null, []]);
-  expect(done).toBeGreaterThan(30);
+  let total = 0;
+  for (const seed of [1, 2, 3]) {
+    const { verdict, firstBad, done, errors } = await run(plugin, seed);
+    expect([verdict, firstBad, errors], `seed ${seed}`).toEqual([true, null, []]);
+    total += done;
+  }
+  expect(total).toBeGreaterThan(600);
 });
 
 test.each<[string, ProtocolPlugin, { readonly [key: string]: string | boolean }, readonly string[]]>([
