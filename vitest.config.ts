@@ -128,6 +128,7 @@ export default defineConfig({
             enabled: true,
             headless: true,
             screenshotFailures: false,
+            locators: { exact: false }, // As in the end-to-end tests.
             provider: playwright({
               contextOptions: { locale: 'en-US' },
               launchOptions: { args: browserArguments, ...(executablePath === null ? {} : { executablePath }) },
