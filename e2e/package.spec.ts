@@ -105,6 +105,13 @@ test('the links and the picture of the README resolve in the installed package',
   expect(files.map(([, file]) => file!).filter((file) => !existsSync(join(inside, file)))).toEqual([]);
 });
 
+test('the installed command says which Node it needs', async () => {
+  const oldNode = "data:text/javascript,Object.defineProperty(process.versions, 'node', { value: '20.20.2' })";
+  const { code, err } = await ended(process.execPath, ['--import', oldNode, installed(), '--version'], project);
+  expect(err).toContain('needs Node >=26, but this is Node 20.20.2');
+  expect(code).toBe(2);
+});
+
 test('the installed commands give the same results as those of a checkout', async () => {
   const words = ['run', 'raft', '--seed', '3', '--until', '2s', '--json'];
   const [ours, theirs] = [
