@@ -87,13 +87,15 @@ export function PlacementLesson({ lesson, step, answer }: PlacementLessonState) 
 function usePresenterKeys(next: () => void): void {
   const active = useLabState(({ presenting, preferences }) => presenting && preferences.keys);
   const press = useEffectEvent((event: KeyboardEvent): void => {
-    if ((event.target as Element).closest(`select, ${TYPING}`) !== null) return;
     event.preventDefault();
     next();
   });
   useEffect(() => {
     if (!active) return;
-    return tinykeys(window, Object.fromEntries(NEXT_STEP_KEYS.map((key) => [key, (event) => press(event)])));
+    return tinykeys(window, Object.fromEntries(NEXT_STEP_KEYS.map((key) => [key, (event) => press(event)])), {
+      // By default, tinykeys would also ignore the keys while a slider or a checkbox has the focus.
+      ignore: ({ target }) => (target as Element).closest(`select, ${TYPING}`) !== null,
+    });
   }, [active]);
 }
 
