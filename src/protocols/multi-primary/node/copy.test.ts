@@ -27,8 +27,8 @@ function histories(writes: fc.Arbitrary<Write>) {
   return fc.array(step, { minLength: 3, maxLength: 12 });
 }
 
-/** Returns the first law that three reachable copies violate, or null if none does. */
-async function violatedLaw(
+/** Returns the first property that three reachable copies violate, or null if none does. */
+async function violatedProperty(
   conflicts: string,
   writes: fc.Arbitrary<Write>,
   off: readonly RuleName[] = [],
@@ -56,7 +56,7 @@ async function violatedLaw(
   return null;
 }
 
-describe('the merge laws', () => {
+describe('the properties of a merge', () => {
   test.each([
     ['a last-writer-wins register', 'last-writer-wins', register],
     ['a register with siblings', 'siblings', register],
@@ -64,15 +64,15 @@ describe('the merge laws', () => {
     ['a set', 'last-writer-wins', set],
     ['a key that is written with all types', 'siblings', fc.oneof(register, counter, set)],
   ])('hold for %s', { tags: 'slow' }, async (_, conflicts, writes) => {
-    expect(await violatedLaw(conflicts, writes)).toBeNull();
+    expect(await violatedProperty(conflicts, writes)).toBeNull();
   });
 
   test.each([
     ['merge-copies', 'commutativity', counter],
     ['tie-break', 'commutativity', register],
     ['tombstones', 'monotonicity', register],
-  ] as const)('without %s, %s is violated', async (rule, law, writes) => {
-    expect(await violatedLaw('last-writer-wins', writes, [rule])).toBe(law);
+  ] as const)('without %s, %s is violated', async (rule, property, writes) => {
+    expect(await violatedProperty('last-writer-wins', writes, [rule])).toBe(property);
   });
 });
 
