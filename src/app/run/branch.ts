@@ -18,6 +18,7 @@ import type { Millis, NodeId } from '#model/protocol.ts';
 import type { Scenario, Scripted } from '#model/trace.ts';
 import type { Moment } from '#model/world.ts';
 import type { Origin } from '#app/share/origin.ts';
+import type { Steps } from '#app/share/steps.ts';
 
 export type BranchId = number;
 
@@ -33,6 +34,8 @@ export interface Branch extends CheckedRun {
   readonly origin?: Origin | undefined;
   /** The manual choices, in order. */
   readonly script: Scripted[];
+  /** What the user meant by them. */
+  readonly steps?: Steps | undefined;
   readonly costs: Costs[];
 }
 

@@ -25,7 +25,7 @@ export async function replayInSlices(
   beginning?: Branch,
 ): Promise<{ readonly branch: Branch; readonly loadError: LoadError | null }> {
   const { scenario, length } = shared.trace;
-  const branch = beginning ?? firstBranch(plugin, scenario, shared.origin);
+  const branch: Branch = { ...(beginning ?? firstBranch(plugin, scenario, shared.origin)), steps: shared.steps };
   const run = replaying(plugin, shared, beginning?.moments.at(-1)!.world);
   const pause = slices(SLICE_MS);
   for (let next = run.next(); ; next = run.next()) {
