@@ -57,7 +57,7 @@ describe('a handout', () => {
   test('keeps its runs and remarks in a link and in a file', async () => {
     const handout = await handoutFrom(TWO_RUNS);
     const { fragment } = await linkToHandout(handout);
-    expect(fragment).toMatch(/^s=15\.[\w-]+&t=0&open=none&r=[\w-]+$/);
+    expect(fragment).toMatch(/^s=16\.[\w-]+&t=0&open=none&r=[\w-]+$/);
     for (const copy of [await openLink(`#${fragment}`), await handoutFrom(JSON.parse(writeHandoutFile(handout)))]) {
       expect(outlineOf(copy)).toEqual(OUTLINE);
       expect(copy.runs.map(({ shared }) => printPlan(shared.trace.scenario.plan))).toEqual([
