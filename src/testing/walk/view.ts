@@ -3,7 +3,7 @@ import type { Lab } from '#app/lab.ts';
 import { conclusionsOf, readingOf } from '#app/narration/rounds/stops.ts';
 import { controllerOf } from '#app/play/stepping/controller.ts';
 import { endingAt } from '#app/play/stepping/earlier-conclusions.ts';
-import { finaleAt, offersRule, type Experiment } from '#app/play/stepping/experiments.ts';
+import { finaleAt, type Experiment } from '#app/play/stepping/experiments.ts';
 import { roundAt, runWithStop } from '#app/play/stepping/round-at.ts';
 import { tellConclusion } from '#app/play/stepping/told-conclusion.ts';
 import { signature } from '#app/share/signature.ts';
@@ -46,7 +46,7 @@ export async function readView(lab: Lab): Promise<View> {
   };
   if (ending !== null) {
     const { conclusion, experiments } = finaleAt(await conclusionsOf(reading), branch, since, ending, 'en');
-    const { told } = tellConclusion(reading, branch, conclusion, offersRule(controller));
+    const { told } = tellConclusion(reading, branch, conclusion, controller.can.suggestRule);
     return {
       ...common,
       kind: 'conclusion',

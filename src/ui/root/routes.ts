@@ -55,7 +55,7 @@ const table = [
     strings: homeRouteStrings,
     load: loadHome,
     keys: ['g'],
-    unavailableIn: ['embedded', 'live'],
+    needs: ['browse'],
   }),
   // Saved links reach the home page as `#home` and `#/subjects` too.
   route({ name: 'home', path: 'subjects', strings: subjectsRouteStrings, load: loadHome, hidden: true }),
@@ -75,7 +75,7 @@ const table = [
     strings: placementRouteStrings,
     load: async () => (await import('#ui/pages/placement/Placement.tsx')).Placement,
     keys: ['p'],
-    unavailableIn: ['embedded', 'live'],
+    needs: ['browse'],
   }),
   route({
     name: 'store',
@@ -83,7 +83,7 @@ const table = [
     section: 'tools',
     strings: storeRouteStrings,
     load: async () => (await import('#ui/pages/store/StorePage.tsx')).StorePage,
-    unavailableIn: ['embedded', 'live'],
+    needs: ['browse'],
   }),
   route({
     name: 'learn',
@@ -92,7 +92,7 @@ const table = [
     strings: learnRouteStrings,
     load: async () => (await import('#ui/pages/course/Learn.tsx')).Learn,
     subpaths: true,
-    unavailableIn: ['embedded', 'live'],
+    needs: ['browse'],
   }),
   route({
     name: 'tools',
@@ -100,7 +100,7 @@ const table = [
     section: 'tools',
     strings: toolsRouteStrings,
     load: async () => (await import('#ui/pages/tools/Tools.tsx')).Tools,
-    unavailableIn: ['embedded', 'live'],
+    needs: ['browse'],
   }),
   route({
     name: 'history',
@@ -108,7 +108,7 @@ const table = [
     section: 'tools',
     strings: historyRouteStrings,
     load: async () => (await import('#ui/pages/histories/HistoryView.tsx')).HistoryView,
-    unavailableIn: ['embedded', 'live'],
+    needs: ['browse'],
   }),
   route({
     name: 'trace',
@@ -116,7 +116,7 @@ const table = [
     section: 'tools',
     strings: traceRouteStrings,
     load: async () => (await import('#ui/pages/traces/TraceView.tsx')).TraceView,
-    unavailableIn: ['embedded', 'live'],
+    needs: ['browse'],
   }),
   route({
     name: 'search',
@@ -125,7 +125,7 @@ const table = [
     strings: searchRouteStrings,
     load: async () => (await import('#ui/pages/explore/Explore.tsx')).Explore,
     keys: ['e'],
-    unavailableIn: ['embedded', 'attached'],
+    needs: ['browse', 'simulate'],
   }),
   route({
     name: 'rules',
@@ -135,7 +135,7 @@ const table = [
     load: async () => (await withSubjects(import('#ui/pages/rule-lab/RuleLab.tsx'))).RuleLab,
     subpaths: true,
     keys: ['u'],
-    unavailableIn: ['embedded', 'live'],
+    needs: ['browse'],
   }),
   route({
     name: 'replication',
@@ -143,7 +143,7 @@ const table = [
     section: 'tools',
     strings: replicationRouteStrings,
     load: async () => (await import('#ui/pages/replication/Replication.tsx')).Replication,
-    unavailableIn: ['embedded', 'live'],
+    needs: ['browse'],
   }),
   route({
     name: 'locks',
@@ -151,7 +151,7 @@ const table = [
     section: 'tools',
     strings: locksRouteStrings,
     load: async () => (await import('#ui/pages/lock-services/LockServices.tsx')).LockServices,
-    unavailableIn: ['embedded', 'live'],
+    needs: ['browse'],
   }),
   route({
     name: 'load',
@@ -159,7 +159,7 @@ const table = [
     section: 'tools',
     strings: loadRouteStrings,
     load: async () => (await import('#ui/pages/load/LoadPage.tsx')).LoadPage,
-    unavailableIn: ['embedded', 'live'],
+    needs: ['browse'],
   }),
   route({
     name: 'pipeline',
@@ -167,7 +167,7 @@ const table = [
     section: 'tools',
     strings: pipelineRouteStrings,
     load: async () => (await import('#ui/pages/pipeline/PipelinePage.tsx')).PipelinePage,
-    unavailableIn: ['embedded', 'live'],
+    needs: ['browse'],
   }),
   route({
     name: 'command-line',
@@ -175,7 +175,7 @@ const table = [
     section: 'tools',
     strings: commandLineRouteStrings,
     load: async () => (await import('#ui/pages/tools/CommandLine.tsx')).CommandLine,
-    unavailableIn: ['embedded', 'live'],
+    needs: ['browse'],
   }),
   route({
     name: 'docs',
@@ -184,7 +184,7 @@ const table = [
     strings: docsRouteStrings,
     load: async () => (await withSubjects(import('#ui/pages/docs/Docs.tsx'))).Docs,
     subpaths: true,
-    unavailableIn: ['embedded', 'live'],
+    needs: ['browse'],
   }),
 ];
 

@@ -1,18 +1,11 @@
 /** The definition of a command. The table of all commands is in `ui/root/commands/commands.ts`. */
 import type { Lab } from '#app/lab.ts';
+import type { Capabilities } from '#app/play/stepping/capabilities.ts';
 import type { LabState } from '#app/state.ts';
 import { inEachLanguage, type Localized } from '#model/language.ts';
 
 /** The sections of the main menu, from top to bottom. */
 export const MENU_SECTIONS = ['run', 'output', 'help'] as const;
-
-/**
- * - `embedded`: the lab is in a frame of another site.
- * - `live`: the run shows external programs that `lab attach` is running now.
- * - `recording`: the run is a saved run of such programs.
- * - `attached`: `live` or `recording`.
- */
-export type Context = 'embedded' | 'attached' | 'live' | 'recording';
 
 /** Where the user finds a command. */
 export interface CommandOptions {
@@ -22,9 +15,9 @@ export interface CommandOptions {
   readonly menu?: (typeof MENU_SECTIONS)[number];
   /** The id of an earlier command in the same section that this one precedes. The default is the order of the table. */
   readonly menuBefore?: string;
-  /** In an embedded lab the command is shown as disabled. In the other contexts it is left out. */
-  readonly unavailableIn?: readonly Context[];
-  /** Leaves the command out of the menu, the search and the help in every context. */
+  /** Without these capabilities, the command is disabled, or left out if the run is of attached programs. */
+  readonly needs?: readonly (keyof Capabilities)[];
+  /** Leaves the command out of the menu, the search and the help on every screen. */
   readonly hidden?: boolean;
 }
 

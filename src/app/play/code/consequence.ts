@@ -3,7 +3,7 @@ import { createStore } from 'zustand/vanilla';
 import type { Lab } from '#app/lab.ts';
 import type { Reading } from '#app/narration/rounds/reading.ts';
 import { readingOf } from '#app/narration/rounds/stops.ts';
-import { controllerOf, type Controller } from '#app/play/stepping/controller.ts';
+import { controllerOf } from '#app/play/stepping/controller.ts';
 import type { Bookmark } from '#app/play/stepping/modes.ts';
 import { beatsIn } from '#app/play/stepping/round-at.ts';
 import type { Branch } from '#app/run/branch.ts';
@@ -28,11 +28,6 @@ export interface Visit {
 }
 
 export const visitOf = cachedPerObject((_lab: Lab) => createStore<Visit | null>(() => null));
-
-/** Another run could give away the answer to a lesson or an exercise, and a comparison could not be restored. */
-export function canLeaveRun({ activity, lab }: Controller): boolean {
-  return activity.kind !== 'lesson' && activity.kind !== 'exercise' && lab.paired === null;
-}
 
 /** A visit lasts as long as Undo would lead back, so it outlives the user's own changes to the stored run. */
 export function isVisiting({ from }: Visit, { branch, waypoints }: LabState): boolean {

@@ -6,7 +6,7 @@
 import { expect, test } from 'vitest';
 import type { Lab } from '#app/lab.ts';
 import { controllerOf } from '#app/play/stepping/controller.ts';
-import { offersTraffic, toggleTraffic } from '#app/play/stepping/traffic-toggle.ts';
+import { toggleTraffic } from '#app/play/stepping/traffic-toggle.ts';
 import { firstBranch } from '#app/run/branch.ts';
 import { linkTo, openFragment } from '#app/site/address/address.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
@@ -75,9 +75,9 @@ test('a run that is still electing its leader concludes with the last of two que
 test('traffic that was carried into a comparison can be stopped, and then both runs conclude', async () => {
   const lab = await compare('raft', 'zab', [ALL_ROUNDS, 'Traffic']);
   const controller = controllerOf(lab);
-  expect(offersTraffic(controller)).toBe(false);
+  expect(controller.can.traffic).toBe(false);
   await goTo(lab, 1_500);
-  expect(offersTraffic(controller)).toBe(true);
+  expect(controller.can.traffic).toBe(true);
   await toggleTraffic(controller);
   expect(await finish(lab)).toBe('');
 });

@@ -14,7 +14,7 @@ import {
 import { controllerOf } from '#app/play/stepping/controller.ts';
 import { violatedAt } from '#app/run/branch.ts';
 import { cachedPerObject } from '#base/maps.ts';
-import { canRemark, placeOnScreen } from './on-screen.ts';
+import { placeOnScreen } from './on-screen.ts';
 import { followPin, pinAt, type Pin } from './pins.ts';
 import { findPlace, whereOf } from './places.ts';
 import { captureRun, copyOf, findRun, replaceRemarks, shareCopy, updateHandout, updateRun } from './runs.ts';
@@ -65,7 +65,7 @@ class Follower {
     if (runOnScreen(lab) !== null) {
       this.isDetour = false;
       lastPlaces.set(lab, placeOnScreen(lab));
-    } else if (!isWriting(lab) || !canRemark(lab)) this.isDetour = true;
+    } else if (!isWriting(lab) || !controllerOf(lab).can.remark) this.isDetour = true;
     else if (!this.isDetour) this.adopt(run);
   }
 }

@@ -1,15 +1,8 @@
 /** Which place and which remark the screen shows. */
 import type { Lab } from '#app/lab.ts';
 import { endOfStart } from '#app/narration/rounds/stops.ts';
-import { hasSteps } from '#app/play/compare/step-access.ts';
 import { isAt, remarkAt, runOnScreen, type Place, type Remark } from '#app/play/handout.ts';
 import { controllerOf } from '#app/play/stepping/controller.ts';
-
-/** Lessons, exercises, comparisons, witnesses and attached programs take no remarks. */
-export function canRemark(lab: Lab): boolean {
-  const { kind } = controllerOf(lab).narrated;
-  return (kind === 'free' || kind === 'guide') && hasSteps(lab.store.getState().branch);
-}
 
 /** While a round is playing, this is its end. */
 export function placeOnScreen(lab: Lab): Place {

@@ -73,7 +73,7 @@ test('opening a handout shows no later event, and does not simulate the run on s
   lab.store.subscribe(({ cursor }) => cursors.push(cursor));
   await goToRun(lab, 1);
   expect(Math.max(...cursors)).toBeLessThan(10);
-  expect(controllerOf(lab).hidesFuture).toBe(true);
+  expect(controllerOf(lab).can.seeFuture).toBe(false);
 });
 
 test('a press waits for a run that is opening, and impatient presses skip no remark', async () => {

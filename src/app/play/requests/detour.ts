@@ -1,6 +1,5 @@
 /** Whether the user has departed from the scenario, which decides the controls that the narration offers. */
 import { remainingLines } from './script.ts';
-import { isAttached } from '#app/run/branch.ts';
 import type { Controller } from '#app/play/stepping/controller.ts';
 
 /** Whether the user has left a built-in scenario or a guide. In an exercise, their actions are the answer. */
@@ -13,5 +12,5 @@ export function hasLeftStory({ lab, narrated, guide: player }: Controller): bool
 export function canStopScript(controller: Controller): boolean {
   const state = controller.lab.store.getState();
   const hasActed = controller.narrated.kind === 'free' && (state.branch.script[0]?.[0] ?? Infinity) < state.cursor;
-  return (hasActed || hasLeftStory(controller)) && !isAttached(state) && remainingLines(state).length > 0;
+  return (hasActed || hasLeftStory(controller)) && controller.can.simulate && remainingLines(state).length > 0;
 }

@@ -25,7 +25,7 @@ export function showMe(
 ): Promise<void> {
   const task = async (): Promise<void> => {
     const { branch: parent, branches, cursor, language } = lab.store.getState();
-    if (witness === null || parent !== asked || cursor !== seq || controllerOf(lab).secrecy !== null) return;
+    if (witness === null || parent !== asked || cursor !== seq || !controllerOf(lab).can.seeAnswers) return;
     const { plugin, scenario } = parent;
     const { script, length } = witness.trace;
     const name = phraseText(questioner, text, language);

@@ -50,7 +50,7 @@ export class ContinuousConclusion {
     const { modes, wasPlaying } = this;
     const { screen, store } = modes.lab;
     const state = store.getState();
-    this.wasPlaying = state.status === 'playing' && screen.passingPace === null && modes.resumesPlay;
+    this.wasPlaying = state.status === 'playing' && screen.passingPace === null && modes.can.resumePlay;
     if (!this.wasPlaying) {
       this.stretch = null;
       if (wasPlaying && state.status === 'stuck') modes.setConcluded(true);

@@ -18,7 +18,7 @@ import zab from '#protocols/zab/index.ts';
 import { idleLab } from '#testing/app/idle-lab.ts';
 import { presetOf } from '#testing/runs/scenario-run.ts';
 import { controllerOf } from './controller.ts';
-import { experimentsAfter, finaleAt, findOpenQuestion, offersRule, startExperiment } from './experiments.ts';
+import { experimentsAfter, finaleAt, findOpenQuestion, startExperiment } from './experiments.ts';
 import { nextStory } from './next-story.ts';
 import { nextRound, previousRound } from './step-round.ts';
 
@@ -114,13 +114,13 @@ test('a long run keeps its open question, and only a reopened one is searched fo
 test('“Without this rule” is offered in free play, but not in a lesson, after it or in an exercise', async () => {
   const lab = await idleLab(raft, presetOf(raft, 'election-and-write').scenario);
   const controller = controllerOf(lab);
-  expect(offersRule(controller)).toBe(true);
+  expect(controller.can.suggestRule).toBe(true);
   await openLesson(lab, plugins, lessonNamed('no-vote')!);
-  expect(offersRule(controller)).toBe(false);
+  expect(controller.can.suggestRule).toBe(false);
   controller.guide!.store.setState({ phase: 'ended' });
-  expect(offersRule(controller)).toBe(false);
+  expect(controller.can.suggestRule).toBe(false);
   await openExercise(lab, plugins, '#challenge=first-leader');
-  expect([controller.activity.kind, offersRule(controller)]).toEqual(['exercise', false]);
+  expect([controller.activity.kind, controller.can.suggestRule]).toEqual(['exercise', false]);
 });
 
 test('Try this ends the faults that a run was started with, and the conclusion answers its question', async () => {

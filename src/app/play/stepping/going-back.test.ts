@@ -19,7 +19,6 @@ import { openLab, openLinkOf } from '#testing/walk/walker.ts';
 import { controllerOf } from './controller.ts';
 import { startExperiment } from './experiments.ts';
 import { isPlayingLive } from './play-rounds.ts';
-import { offersTraffic } from './traffic-toggle.ts';
 
 beforeEach(stubFrames);
 afterEach(() => void vi.unstubAllGlobals());
@@ -38,11 +37,11 @@ test.each(['finishes', 'leaves'])('a visitor who %s the introduction has the ord
   const lab = await openLab('');
   const controller = controllerOf(lab);
   await startIntroduction(lab);
-  expect(offersTraffic(controller)).toBe(false);
+  expect(controller.can.traffic).toBe(false);
   await (how === 'finishes' ? finish(lab) : controller.next());
   await controller.act([parse('crash n2')]);
   controller.togglePlay();
-  expect([offersTraffic(controller), isPlayingLive(lab)]).toEqual([true, true]);
+  expect([controller.can.traffic, isPlayingLive(lab)]).toEqual([true, true]);
   const left = await readView(lab);
   for (const tab of ['raft', 'paxos', 'raft']) await openSubject(lab, plugins, tab);
   expect(await readView(lab)).toEqual(left);

@@ -29,7 +29,7 @@ import { tellScenario } from '#testing/narration/story.ts';
 import { controllerOf } from './controller.ts';
 import { finaleAt, startExperiment } from './experiments.ts';
 import { isProspective, leadersAt } from './headlines.ts';
-import { offersTraffic, toggleTraffic } from './traffic-toggle.ts';
+import { toggleTraffic } from './traffic-toggle.ts';
 
 beforeEach(stubFrames);
 afterEach(() => void vi.unstubAllGlobals());
@@ -268,9 +268,9 @@ test('a violation pauses Play at its round', async () => {
 describe('traffic', () => {
   test('is offered in every core subject but Paxos, also in an embedded lab', async () => {
     const labs = await Promise.all(Object.values(SUBJECTS).map(openStory));
-    expect(labs.map((lab) => offersTraffic(controllerOf(lab)))).toEqual([true, false, true, true, true]);
+    expect(labs.map((lab) => controllerOf(lab).can.traffic)).toEqual([true, false, true, true, true]);
     labs[0]!.screen.store.setState({ embedded: true });
-    expect(offersTraffic(controllerOf(labs[0]!))).toBe(true);
+    expect(controllerOf(labs[0]!).can.traffic).toBe(true);
   });
 
   test.each(['raft', 'zab'] as const)('in %s, gives the headline to a resumed follower’s catch-up', async (name) => {

@@ -122,5 +122,5 @@ test.each([
   const lab = await openStory(raft);
   lab.setPreferences({ guides });
   await playOrWait(lab);
-  expect([playRateOf(lab), lab.store.getState().status]).toEqual([rate, status]);
+  expect([playRateOf(controllerOf(lab)), lab.store.getState().status]).toEqual([rate, status]);
 });

@@ -23,7 +23,6 @@ import {
 } from '#testing/app/edited-steps.ts';
 import { goTo, idleLab, settled } from '#testing/app/idle-lab.ts';
 import { openLinkOf } from '#testing/walk/walker.ts';
-import { canEditSteps } from '#app/play/compare/step-access.ts';
 import { repeatSteps } from './edit.ts';
 import { stepsLeftBehind } from './rows.ts';
 
@@ -88,7 +87,7 @@ describe('the list', () => {
 
   test('cannot be edited in a comparison, even by dragging', async () => {
     const lab = await crashAndRestart();
-    expect(canEditSteps(controllerOf(lab))).toBe(true);
+    expect(controllerOf(lab).can.editSteps).toBe(true);
     await compareWith(lab, { plugin: raft, scenario: { ...story, off: ['vote-once'] } });
     await moveStep(lab, stepsOf(branchOf(lab))[1]!.event!, 750);
     expect(scriptOf(lab)).toEqual(['700 crash n1', '900 restart n1']);

@@ -1,6 +1,5 @@
 /** @module-tag slow */
 import { expect, test, vi } from 'vitest';
-import { hasSteps } from '#app/play/compare/step-access.ts';
 import { linkTo, openFileText, openFragment, sharedRun } from '#app/site/address/address.ts';
 import { exportNames, exportRun } from '#app/site/exports/export-run.ts';
 import { Lab } from '#app/lab.ts';
@@ -21,10 +20,11 @@ import balancer from '#protocols/balancer/index.ts';
 import store from '#protocols/store/index.ts';
 import { eventually } from '#testing/vitest/eventually.ts';
 import { smallLoadTest, smallStoreTest } from '#testing/app/load-tests.ts';
+import { controllerOf } from '#app/play/stepping/controller.ts';
 import { sweep } from '#testing/vitest/sweep.ts';
 import { measurements, measureOnly } from './measurements.ts';
 import { openSecond } from './open-second.ts';
-import { fileProblem, refuseInSecond } from './refuse-in-second.ts';
+import { fileProblem } from './file-problem.ts';
 
 const spec = smallLoadTest();
 const sources = [{ name: 'balancer', load: async () => balancer }];
@@ -100,7 +100,7 @@ test('a saved second opens as the whole run, unless that is too long for a file'
   await openFileText(other, sources, writeFile(balancer, sharedRun(lab)), 'run.lab.json');
   expect(other.store.getState().problem).toBeNull();
   expect(momentOf(other.store.getState()).world.now).toBe(momentOf(lab.store.getState()).world.now);
-  expect([refuseInSecond(other), refuseInSecond(lab)]).toEqual([false, true]);
+  expect([other, lab].map((one) => controllerOf(one).can.useWholeRun)).toEqual([true, false]);
 
   const { origin } = branchOf(lab);
   const late = { ...origin!, checkpoint: { ...origin!.checkpoint, seq: LIMITS.moments } };
@@ -135,7 +135,7 @@ test('a second reports no failure for requests that began before it, on screen o
 });
 
 test('a second has no list of steps, because it cannot be replayed from the start', async () => {
-  expect(hasSteps(branchOf(await labAt(2_000)))).toBe(false);
+  expect(controllerOf(await labAt(2_000)).can.listSteps).toBe(false);
 });
 
 test.each(['from=2500&for=4000', 'from=3000&for=4000', 'from=9000&for=4000', 'from=x&for=4000', 'from=1000'])(

@@ -1,9 +1,13 @@
 /** Invariants of the tables of commands and routes that the compiler cannot check. */
 import { expect, expectTypeOf, test, vi } from 'vitest';
 import type { Lab } from '#app/lab.ts';
+import { compareWith } from '#app/play/compare/start.ts';
+import { controllerOf } from '#app/play/stepping/controller.ts';
 import type { Dialog, PageName } from '#app/state.ts';
+import raft from '#protocols/raft/index.ts';
+import { idleLab } from '#testing/app/idle-lab.ts';
 import { pageNames } from '#ui/root/routes.ts';
-import { commandOf, commands, menuSections } from './commands.ts';
+import { commandOf, commands, isAvailable, isOffered, menuSections } from './commands.ts';
 
 const duplicates = (values: readonly string[]) => values.filter((value, index) => values.indexOf(value) !== index);
 
@@ -33,4 +37,13 @@ test('the menu has every command that names a section, and places it before its 
     ),
   );
   expect(misplaced.map(({ id }) => id)).toEqual([]);
+});
+
+test('Edit the start stays in the menu during a comparison, but is disabled', async () => {
+  const lab = await idleLab(raft, raft.scenarios[0]!.scenario);
+  const status = () =>
+    [isOffered, isAvailable].map((is) => is(commandOf('editStart'), lab.store.getState(), controllerOf(lab).can));
+  expect(status()).toEqual([true, true]);
+  await compareWith(lab, lab.store.getState().branch);
+  expect(status()).toEqual([true, false]);
 });

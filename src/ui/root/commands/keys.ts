@@ -7,6 +7,7 @@
 import { useEffect, useRef, type RefObject } from 'react';
 import { matchKeybindingPress, parseKeybinding } from 'tinykeys';
 import { activeLab } from '#app/play/compare/comparison-status.ts';
+import { controllerOf } from '#app/play/stepping/controller.ts';
 import { clusterOf, serversOnStage } from '#app/plugins/plugin-view.ts';
 import type { Lab } from '#app/lab.ts';
 import { momentOf, type LabState } from '#app/state.ts';
@@ -53,7 +54,9 @@ function bindKeys(lab: Lab, ownKeys: OwnKeys = []): () => void {
   for (const command of commands) {
     // Key presses can arrive faster than the run moves, so the transport's commands are queued without a check.
     const isQueued = timeCommands.some(({ id }) => id === command.id);
-    bind(command, (state) => isQueued || isAvailable(command, state), command.id === 'undo' || command.id === 'redo');
+    const canRun = (state: LabState): boolean =>
+      isQueued || isAvailable(command, state, controllerOf(activeLab(lab)).can);
+    bind(command, canRun, command.id === 'undo' || command.id === 'redo');
   }
   for (const own of ownKeys) bind(own, own.enabled);
   const obey = (event: KeyboardEvent): void => {

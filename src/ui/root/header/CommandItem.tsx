@@ -5,6 +5,7 @@ import { isAvailable } from '#ui/root/commands/commands.ts';
 import { shellStrings } from '#ui/root/strings/en.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { useMenuParts } from '#ui/shared/menus/menu-parts.ts';
+import { useControl } from '#ui/run/use-controller.ts';
 import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
 
 export function CommandItem({ command }: { readonly command: Command }) {
@@ -12,7 +13,7 @@ export function CommandItem({ command }: { readonly command: Command }) {
   const lab = useLab();
   const strings = useStrings(shellStrings);
   const label = useStrings(command.label);
-  const available = useLabState(() => isAvailable(command, activeLab(lab).store.getState()));
+  const available = useControl(({ can }) => isAvailable(command, activeLab(lab).store.getState(), can));
   // The run's shortcuts are disabled while a page is open.
   const key = useLabState(({ page }) => (page === null ? command.keys?.[0] : undefined));
   if (command.hidden === true) return null;

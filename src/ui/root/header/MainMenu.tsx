@@ -6,6 +6,7 @@ import { MenuButton } from '#ui/shared/menus/MenuButton.tsx';
 import { commandOf, COMMANDS_WITHOUT_RUN, isOffered, menuSections } from '#ui/root/commands/commands.ts';
 import { PreferenceItems } from '#ui/root/navigation/PreferenceItems.tsx';
 import { shellStrings } from '#ui/root/strings/en.ts';
+import { useControl } from '#ui/run/use-controller.ts';
 import { Traffic } from '#ui/run/fault-bar/FaultBar.tsx';
 import { CommandItem } from './CommandItem.tsx';
 
@@ -32,10 +33,13 @@ export function MainMenu() {
 }
 
 export function MenuSections() {
+  const can = useControl((controller) => controller.can);
   const offered = useLabState((state) =>
     menuSections
       .flat()
-      .filter((command) => isOffered(command, state) && (state.page === null || COMMANDS_WITHOUT_RUN.has(command.id))),
+      .filter(
+        (command) => isOffered(command, state, can) && (state.page === null || COMMANDS_WITHOUT_RUN.has(command.id)),
+      ),
   );
   const showsRun = useLabState(({ page }) => page === null);
   const sections = menuSections

@@ -12,6 +12,7 @@ import controls from '#ui/shared/theme/controls.module.css';
 import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import { DialogFrame } from '#ui/shared/dialog/DialogFrame.tsx';
 import { FAULT_KEYS, sampleNodes } from './fault-keys.ts';
+import { useControl } from '#ui/run/use-controller.ts';
 import styles from '#ui/shared/dialog/dialogs.module.css';
 import { helpStrings } from './strings/en.ts';
 
@@ -22,6 +23,7 @@ export function HelpDialog() {
   const faults = useStrings(faultStrings);
   const own = useStrings(attachedStrings).help;
   const language = useLabState((state) => state.language);
+  const can = useControl((controller) => controller.can);
   const attached = isAttached(lab.store.getState());
   return (
     <DialogFrame title={strings.title} text={attached ? own.text : strings.text} wide>
@@ -41,7 +43,7 @@ export function HelpDialog() {
       <h3 className={styles.sub}>{strings.keys}</h3>
       <ul className={styles.keys}>
         {commands
-          .filter((command) => command.keys?.[0] !== undefined && isOffered(command, lab.store.getState()))
+          .filter((command) => command.keys?.[0] !== undefined && isOffered(command, lab.store.getState(), can))
           .map(({ id, label, keys = [] }) => (
             <li key={id}>
               <span>{label[language]}</span>

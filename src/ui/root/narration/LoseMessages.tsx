@@ -1,9 +1,8 @@
 /** The button after a crash's sentence, which loses the messages that the server still has in flight. */
 import { lastMessagesOfRounds } from '#app/narration/rounds/narrator.ts';
 import { loseLastMessages } from '#app/play/stepping/lose-messages.ts';
-import { isRecording } from '#app/state.ts';
 import type { Round } from '#model/story/story.ts';
-import { useController } from '#ui/run/use-controller.ts';
+import { useControl, useController } from '#ui/run/use-controller.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import { focusNextRound } from './focus-next-round.ts';
@@ -15,8 +14,9 @@ export function LoseMessages({ round }: { readonly round: Round }) {
   const { loseMessages } = useStrings(narrationStrings);
   const count = lastMessagesOfRounds.get(round)?.length ?? 0;
   // A round is already on screen while it plays, before its crash has happened.
-  const isOffered = useLabState((state) => count > 0 && state.cursor >= round.to && !isRecording(state));
-  if (!isOffered) return null;
+  const isOffered = useLabState((state) => count > 0 && state.cursor >= round.to);
+  const canAct = useControl(({ can }) => can.act);
+  if (!isOffered || !canAct) return null;
   return (
     <button
       type="button"

@@ -3,7 +3,6 @@ import { Bandage, Network, Scissors, ShieldAlert, Zap, type LucideIcon } from 'l
 import { useEffect, useMemo, useState } from 'react';
 import { repairsOf } from '#app/play/faults/faults.ts';
 import { isPlayingLive } from '#app/play/stepping/play-rounds.ts';
-import { isRecording } from '#app/state.ts';
 import { failureSince, outlookSince, type NewFailure } from '#app/narration/rounds/news.ts';
 import { joinSentences } from '#base/prose.ts';
 import type { Choice } from '#model/choice.ts';
@@ -13,7 +12,7 @@ import { useNow } from '#ui/run/now.ts';
 import { useControl, useController } from '#ui/run/use-controller.ts';
 import { useReading, useRound } from '#ui/run/use-round.ts';
 import controls from '#ui/shared/theme/controls.module.css';
-import { useLabState, useStrings } from '#ui/shared/use-lab.ts';
+import { useStrings } from '#ui/shared/use-lab.ts';
 import styles from './narration.module.css';
 import { narrationStrings } from './strings/en.ts';
 
@@ -125,7 +124,7 @@ function Remedy({ repairs }: { readonly repairs: readonly Choice[] }) {
   const strings = useStrings(narrationStrings);
   const { heal } = useHeal();
   const type = repairs[0]?.type;
-  if (useLabState(isRecording) || type === undefined) return null;
+  if (!useControl(({ can }) => can.act) || type === undefined) return null;
   const label = type === 'restart' || type === 'resume' ? strings[type](nodesOf(repairs, type)) : strings.heal;
   return (
     <button

@@ -3,14 +3,14 @@ import { createStore } from 'zustand/vanilla';
 import type { Lab } from '#app/lab.ts';
 import { relatedRun, runOnScreen } from '#app/play/handout.ts';
 import { addRun, startWriting } from '#app/play/remarks/author.ts';
-import { canRemark } from '#app/play/remarks/on-screen.ts';
 import { remarkStrings } from '#app/play/remarks/strings/en.ts';
+import { controllerOf } from '#app/play/stepping/controller.ts';
 
 /** True until the field, which may still be loading, has taken the focus. */
 export const fieldWantsFocus = createStore<boolean>(() => false);
 
 export function addRemark(lab: Lab): void {
-  if (!canRemark(lab))
+  if (!controllerOf(lab).can.remark)
     return lab.showProblem((language) => ({ kind: 'choice', ...remarkStrings[language].unavailable }));
   startWriting(lab);
   if (relatedRun(lab) === null) addRun(lab);

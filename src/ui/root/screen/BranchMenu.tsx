@@ -1,11 +1,12 @@
 /** The menu for switching between the branches of a run. It appears once there are several. */
 import { GitBranch } from 'lucide-react';
-import { commandOf, isOffered } from '#ui/root/commands/commands.ts';
+import { commandOf } from '#ui/root/commands/commands.ts';
 import { CommandItem } from '#ui/root/header/CommandItem.tsx';
 import { shellStrings } from '#ui/root/strings/en.ts';
 import { lazyPart, LazyPart } from '#ui/shared/loading/lazy.tsx';
 import controls from '#ui/shared/theme/controls.module.css';
 import { MenuButton } from '#ui/shared/menus/MenuButton.tsx';
+import { useControl } from '#ui/run/use-controller.ts';
 import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
 
 const BranchLabel = lazyPart(async () => (await import('./BranchLabel.tsx')).BranchLabel);
@@ -14,7 +15,7 @@ export function BranchMenu() {
   const lab = useLab();
   const strings = useStrings(shellStrings);
   const { branches, branchId } = useLabState(({ branches, branchId }) => ({ branches, branchId }));
-  const compares = useLabState((state) => isOffered(commandOf('compare'), state));
+  const compares = useControl(({ can }) => can.simulate);
   if (branches.length < 2) return null;
   return (
     <MenuButton

@@ -1,6 +1,6 @@
 /** The menu beside Play: how long it rests on each round, or whether it plays continuously. */
 import { Check, ChevronDown, FastForward } from 'lucide-react';
-import { canPlayByRound, playRateOf } from '#app/play/stepping/play-rate.ts';
+import { playRateOf } from '#app/play/stepping/play-rate.ts';
 import { PLAY_RATES, type PlayRate } from '#app/screen/screen.ts';
 import { withLabel } from '#base/prose.ts';
 import { narrationStrings } from '#ui/root/narration/strings/en.ts';
@@ -13,8 +13,8 @@ import styles from './bar.module.css';
 export function PlayRateMenu() {
   const controller = useController();
   const strings = useStrings(narrationStrings);
-  const rate = useControl(({ lab }) => playRateOf(lab));
-  if (!useControl(({ lab, isIntroducing }) => canPlayByRound(lab) && !isIntroducing)) return null;
+  const rate = useControl(playRateOf);
+  if (!useControl(({ can, isIntroducing }) => can.playByRound && !isIntroducing)) return null;
   const nameOf = (one: PlayRate): string => (one === 'continuous' ? strings.continuous : `${one === 0.5 ? '½' : one}×`);
   const label = withLabel(strings.speed, nameOf(rate));
   return (

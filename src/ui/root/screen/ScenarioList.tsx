@@ -17,7 +17,7 @@ import { useControl } from '#ui/run/use-controller.ts';
 import { hasLeftStory } from '#app/play/requests/detour.ts';
 import { returnToStory } from '#ui/root/narration/Links.tsx';
 import { narrationStrings } from '#ui/root/narration/strings/en.ts';
-import { commandOf, isAvailable } from '#ui/root/commands/commands.ts';
+import { commandOf } from '#ui/root/commands/commands.ts';
 import { commandStrings } from '#ui/root/commands/strings/en.ts';
 
 /** The values of the items that are not scenarios. They are never selected. */
@@ -105,7 +105,7 @@ export function ScenarioList({ trigger, selected }: Props) {
 
 function RestartItem() {
   const { restart } = useStrings(commandStrings);
-  if (!useLabState((state) => isAvailable(commandOf('restart'), state))) return null;
+  if (!useControl(({ can }) => can.simulate)) return null;
   return (
     <Select.Item value={RESTART} className={controls.item}>
       <RotateCcw size={14} aria-hidden />

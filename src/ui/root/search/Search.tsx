@@ -15,6 +15,7 @@ import controls from '#ui/shared/theme/controls.module.css';
 import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import { findLink } from '#app/share/link-repair.ts';
 import { isSavedPage } from '#ui/shared/saved-page.ts';
+import { controllerOf } from '#app/play/stepping/controller.ts';
 import { discardDraft, useDraftField } from '#ui/shared/dialog/drafts.ts';
 import { catalogueIn, type CatalogueState } from './catalogue.ts';
 import { createEntry, type Entry } from './entry.ts';
@@ -145,7 +146,7 @@ function useResults(query: string, manualQuery: string | undefined) {
   // Commands act on the moment at which the search opened, because the run waits while a dialog is open.
   const [state] = useState(() => lab.store.getState());
   const catalogue = catalogueIn(state.language);
-  const [suggested] = useState(() => suggestions(state, catalogue.setRun(state)));
+  const [suggested] = useState(() => suggestions(state, catalogue.setRun(state, controllerOf(lab).can)));
   const { status, version } = useStore(catalogue.store);
   const current = state.plugin.protocol.name;
   useEffect(() => void catalogue.load(plugins(), current), [catalogue, current]);

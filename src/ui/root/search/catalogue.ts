@@ -6,6 +6,7 @@ import { createStore } from 'zustand/vanilla';
 import { slices } from '#app/run/slices.ts';
 import { SearchIndex } from '#app/site/search/search-index.ts';
 import { asTyped, hasSeveralWords, hasWord, isPhrasedAs } from '#app/site/search/typed-text.ts';
+import type { Capabilities } from '#app/play/stepping/capabilities.ts';
 import type { LabState } from '#app/state.ts';
 import type { Language } from '#model/language.ts';
 import type { PluginSource } from '#model/plugin.ts';
@@ -57,9 +58,9 @@ export class Catalogue {
   }
 
   /** Replaces the commands with those that are available in this state, and returns them. */
-  setRun(state: LabState): readonly Entry[] {
+  setRun(state: LabState, can: Capabilities): readonly Entry[] {
     for (const { id } of this.ofRun) this.index.remove(id);
-    this.ofRun = withEnglishNames(this.language, (language) => runEntries({ ...state, language }));
+    this.ofRun = withEnglishNames(this.language, (language) => runEntries({ ...state, language }, can));
     for (const entry of this.ofRun) this.index.add(entry);
     return this.ofRun;
   }

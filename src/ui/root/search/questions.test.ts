@@ -10,6 +10,8 @@ import type { PluginSource } from '#model/plugin.ts';
 import { plugins, draftPlugins } from '#protocols/index.ts';
 import { LANGUAGES } from '#testing/languages/languages.ts';
 import { sample } from '#testing/vitest/sample.ts';
+import type { Capabilities } from '#app/play/stepping/capabilities.ts';
+import { controllerOf } from '#app/play/stepping/controller.ts';
 import { openLab } from '#testing/walk/walker.ts';
 import { Catalogue } from './catalogue.ts';
 import type { Entry } from './entry.ts';
@@ -28,6 +30,7 @@ const chinese = new Catalogue(CHINESE);
 await chinese.load(plugins, 'raft');
 let onHome: LabState;
 let onRaft: LabState;
+let can: Capabilities;
 
 beforeAll(async () => {
   vi.stubGlobal('navigator', { platform: 'Linux' });
@@ -39,13 +42,14 @@ beforeAll(async () => {
     {},
   );
   onRaft = lab.store.getState();
+  can = controllerOf(lab).can;
   onHome = { ...onRaft, page: { type: 'front' } };
   lab.dispose();
   return () => void vi.unstubAllGlobals();
 });
 
 function search(query: string, state = onRaft, within = catalogue): readonly Entry[] {
-  within.setRun(state);
+  within.setRun(state, can);
   return within.search(query, state);
 }
 
@@ -67,7 +71,7 @@ describe.each([
   ['in Chinese on the home page', chinese, chineseQuestions, () => onHome],
   ['in Chinese in a run of Raft', chinese, chineseQuestions, () => onRaft],
 ])('%s', (_, within, file, state) => {
-  beforeAll(() => void within.setRun(state()));
+  beforeAll(() => void within.setRun(state(), can));
 
   test.each(casesIn(file))('$query', ({ query, count, answers }) => {
     const ids = within.search(query, state()).map(({ id }) => id);
@@ -87,7 +91,7 @@ test.each([
   ['算法', CHINESE, chinese],
   ['协议', CHINESE, chinese],
 ] as const)('every subject is the first result for its title followed by “%s”', async (suffix, language, within) => {
-  within.setRun(onRaft);
+  within.setRun(onRaft, can);
   for (const { name, describe } of plugins) {
     const query = (await describe!()).strings[language].title + suffix;
     expect.soft(within.search(query, onRaft)[0]?.id, query).toBe(`subject:${name}`);
@@ -95,7 +99,7 @@ test.each([
 });
 
 test('every scenario is among the first three results for its subject and title', async () => {
-  catalogue.setRun(onRaft);
+  catalogue.setRun(onRaft, can);
   for (const { name, load } of plugins) {
     const { strings, scenarios } = await load();
     const unlisted = scenarios.filter((preset) => preset.unlisted).map(({ id }) => id);
@@ -118,7 +122,7 @@ test('the search leaves out the scenarios that repeat a story', async () => {
     zab: ['one-write'],
     'two-phase': ['one-transaction'],
   };
-  catalogue.setRun(onRaft);
+  catalogue.setRun(onRaft, can);
   for (const [name, ids] of Object.entries(twins)) {
     const { strings } = await plugins.find((source) => source.name === name)!.load();
     for (const id of ids) {
@@ -129,7 +133,7 @@ test('the search leaves out the scenarios that repeat a story', async () => {
 });
 
 test('every command with a label of several words is the first result for that label', () => {
-  const commands = catalogue.setRun(onRaft).filter(({ kind, title }) => kind === 'command' && title.includes(' '));
+  const commands = catalogue.setRun(onRaft, can).filter(({ kind, title }) => kind === 'command' && title.includes(' '));
   expect(commands.length).toBeGreaterThan(30);
   expect(commands.map(({ title }) => catalogue.search(title, onRaft)[0]?.title)).toEqual(
     commands.map(({ title }) => title),
@@ -139,7 +143,7 @@ test('every command with a label of several words is the first result for that l
 test('in Chinese, subjects and commands are the first result for their titles', async () => {
   for (const { name, describe } of plugins)
     expect(search((await describe!()).strings[CHINESE].title, onRaft, chinese)[0]?.id).toBe(`subject:${name}`);
-  const commands = chinese.setRun(onRaft).filter(({ kind, title }) => kind === 'command' && title.length > 3);
+  const commands = chinese.setRun(onRaft, can).filter(({ kind, title }) => kind === 'command' && title.length > 3);
   expect(commands.length).toBeGreaterThan(30);
   expect(commands.map(({ title }) => chinese.search(title.replaceAll(' ', ''), onRaft)[0]?.title)).toEqual(
     commands.map(({ title }) => title),
@@ -152,7 +156,7 @@ test('Chinese words that occur nowhere find nothing, and the Chinese page of the
 });
 
 test('every line of the keyword table belongs to an entry', () => {
-  catalogue.setRun(onRaft);
+  catalogue.setRun(onRaft, can);
   const unused = Object.entries(keywords).filter(
     ([pattern, line]) => !catalogue.search(line!, onRaft).some(({ id }) => matches(pattern, id)),
   );
@@ -161,7 +165,7 @@ test('every line of the keyword table belongs to an entry', () => {
 
 test.each(plugins)('every command in a run of $name has an id of its own', async ({ name, load }) => {
   const lab = await openLab(`#/${name}/${(await load()).scenarios[0]!.id}`);
-  const ids = runEntries(lab.store.getState()).map(({ id }) => id);
+  const ids = runEntries(lab.store.getState(), controllerOf(lab).can).map(({ id }) => id);
   lab.dispose();
   expect(ids.some((id) => id.includes(' crash'))).toBe(true);
   expect(ids.filter((id, index) => ids.indexOf(id) !== index)).toEqual([]);

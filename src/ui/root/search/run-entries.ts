@@ -4,6 +4,7 @@ import { nodeFaults } from '#app/play/faults/faults.ts';
 import type { TypedLine } from '#app/play/faults/typed-line.ts';
 import { requestIn } from '#app/play/requests/from-line.ts';
 import { sendTyped } from '#app/play/requests/send.ts';
+import type { Capabilities } from '#app/play/stepping/capabilities.ts';
 import { serversOnStage } from '#app/plugins/plugin-view.ts';
 import { clientsOf, isAttached } from '#app/run/branch.ts';
 import { momentOf, type LabState } from '#app/state.ts';
@@ -24,10 +25,10 @@ import { createEntry, type Entry } from './entry.ts';
 import { propertyEntries } from './protocol-entries.ts';
 import { searchStrings } from './strings/en.ts';
 
-export function runEntries(state: LabState): readonly Entry[] {
+export function runEntries(state: LabState, can: Capabilities): readonly Entry[] {
   const { language, plugin } = state;
   return [
-    ...commandEntries(state),
+    ...commandEntries(state, can),
     ...themeEntries(language),
     ...(state.page === null ? faultEntries(state) : []),
     // The plugin of attached programs is not listed, and its properties depend on the workload.
@@ -35,14 +36,14 @@ export function runEntries(state: LabState): readonly Entry[] {
   ];
 }
 
-function commandEntries(state: LabState): readonly Entry[] {
+function commandEntries(state: LabState, can: Capabilities): readonly Entry[] {
   const { language } = state;
   const descriptions: { readonly [path: string]: string | undefined } = {
     ...toolsStrings[language].pages,
     ...searchStrings[language].pages,
   };
   return commands
-    .filter((command) => command.id !== 'palette' && isAvailable(command, state))
+    .filter((command) => command.id !== 'palette' && isAvailable(command, state, can))
     .filter(({ id }) => id !== 'compare' || state.embedded) // Elsewhere it is listed as a tool.
     .flatMap(({ id, label, keys: [key] = [], run }) => {
       const route = routes.find(({ name }) => name === id);

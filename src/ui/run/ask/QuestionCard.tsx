@@ -82,7 +82,8 @@ export function QuestionCard({ asked, panels, picture }: Props) {
   const { branch, cursor } = useNow();
   const questioner = use(questionerOf(branch.plugin));
   const inquiry = useMemo(() => new Inquiry(questioner, branch, cursor), [questioner, branch, cursor]);
-  const secrecy = useControl((controller) => controller.secrecy);
+  const isSecret = useControl(({ can }) => !can.seeAnswers);
+  const isExercise = useControl(({ exercise }) => exercise !== null);
   const isNarrow = useMedia('(width < 640px), (width < 900px) and (height >= 540px)');
   const popup = useRef<HTMLDivElement>(null);
   const { anchor, side, free } = useMemo(() => locateCard(asked, picture, isNarrow), [asked, picture, isNarrow]);
@@ -119,13 +120,13 @@ export function QuestionCard({ asked, panels, picture }: Props) {
             aria-label={strings.card}
           >
             <header>
-              <Heading asked={asked} panels={panels} inquiry={secrecy === null ? inquiry : null} />
+              <Heading asked={asked} panels={panels} inquiry={isSecret ? null : inquiry} />
               <Popover.Close className={controls.plain} aria-label={strings.close}>
                 <X size={16} aria-hidden />
               </Popover.Close>
             </header>
-            {secrecy !== null ? (
-              <p className={styles.part}>{secrecy === 'exercise' ? strings.inExercise : strings.answerFirst}</p>
+            {isSecret ? (
+              <p className={styles.part}>{isExercise ? strings.inExercise : strings.answerFirst}</p>
             ) : (
               <Answers inquiry={inquiry} asked={asked} />
             )}

@@ -34,7 +34,7 @@ export function FaultDropdown({ className, label, chevron = false, onPoint, isAc
       return;
     }
     if (open) resume.current = lab.screen.suspend();
-    else if (lab.store.getState().dialog === null || controllerOf(lab).resumesPlay) resume.current?.();
+    else if (lab.store.getState().dialog === null || controllerOf(lab).can.resumePlay) resume.current?.();
   };
   const onClick = (event: ReactMouseEvent): void => {
     if (onPoint === undefined || event.detail === 0) return;

@@ -3,12 +3,12 @@ import { Popover } from '@base-ui/react/popover';
 import { Check, ChevronDown, CornerDownLeft } from 'lucide-react';
 import { Fragment, useState, type KeyboardEvent, type ReactNode } from 'react';
 import { slowLatencyOf, type Latency } from '#app/play/faults/link-settings.ts';
-import { isRecording } from '#app/state.ts';
 import { withDecimalPoint } from '#base/decimal-comma.ts';
 import { withLabel } from '#base/prose.ts';
 import { stageStrings } from '#ui/run/stage/strings/en.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { IconButton } from '#ui/shared/theme/IconButton.tsx';
+import { useControl } from '#ui/run/use-controller.ts';
 import { useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import styles from './network.module.css';
 import { networkStrings } from './strings/en.ts';
@@ -95,7 +95,7 @@ function Picker<T>({
         className={styles.picker}
         aria-label={withLabel(label, print(value))}
         data-state={state}
-        disabled={useLabState(isRecording)}
+        disabled={!useControl(({ can }) => can.act)}
       >
         {print(value)}
         <ChevronDown size={14} aria-hidden />

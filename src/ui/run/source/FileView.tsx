@@ -3,7 +3,6 @@ import { ArrowLeft, ArrowRight } from 'lucide-react';
 import { use, useEffect, useLayoutEffect, useMemo, useRef, type RefObject } from 'react';
 import { addressOfExampleCode, isExampleName } from '#app/own/examples/examples.ts';
 import { orderFiles, showFile, type FilePlace } from '#app/play/code/browse.ts';
-import { canLeaveRun } from '#app/play/code/consequence.ts';
 import { contains } from '#app/play/code/recording.ts';
 import { useControl } from '#ui/run/use-controller.ts';
 import { savedPage } from '#ui/shared/saved-page.ts';
@@ -108,7 +107,8 @@ function useEscape(onEscape: () => void): RefObject<HTMLDivElement | null> {
 export function ExampleLink() {
   const { files: strings } = useStrings(sourceStrings);
   const { subject, embedded } = useLabState(({ plugin, embedded }) => ({ subject: plugin.protocol.name, embedded }));
-  if (!useControl(canLeaveRun) || embedded || savedPage?.isCore === true || !isExampleName(subject)) return null;
+  if (!useControl(({ can }) => can.leaveRun) || embedded || savedPage?.isCore === true || !isExampleName(subject))
+    return null;
   return (
     <a className={controls.link} href={addressOfExampleCode(subject)}>
       {strings.example}

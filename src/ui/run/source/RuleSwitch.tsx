@@ -1,7 +1,7 @@
 /** The switch at the end of a line. It names the line's rules before it changes one, because that repeats the run. */
 import { Menu } from '@base-ui/react/menu';
 import { use } from 'react';
-import { canLeaveRun, visitViolation } from '#app/play/code/consequence.ts';
+import { visitViolation } from '#app/play/code/consequence.ts';
 import { joinSentences, withFullStop } from '#base/prose.ts';
 import type { RuleId } from '#model/protocol.ts';
 import { canSwitchOn, switchRule } from '#ui/run/panels/rules/switch-rule.ts';
@@ -25,7 +25,7 @@ export function RuleSwitch({ rules }: { readonly rules: readonly RuleId[] }) {
     ),
   );
   const { violations } = use(BrowserContext)!.code;
-  const canLeave = useControl(canLeaveRun);
+  const canLeave = useControl(({ can }) => can.leaveRun);
   const visit = (rule: RuleId): void =>
     void visitViolation(lab, plugins(), rule, violations[rule]!).catch((error: unknown) => lab.screen.fail(error));
   const label = joinSentences(

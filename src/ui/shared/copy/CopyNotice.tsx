@@ -2,11 +2,11 @@
 import { Info, X } from 'lucide-react';
 import { useEffect, useRef, type CSSProperties, type ReactNode } from 'react';
 import { createPortal } from 'react-dom';
-import { canRemark } from '#app/play/remarks/on-screen.ts';
+import { controllerOf } from '#app/play/stepping/controller.ts';
 import { isSavedPage } from '#ui/shared/saved-page.ts';
 import { commonStrings } from '#ui/shared/strings/en.ts';
 import controls from '#ui/shared/theme/controls.module.css';
-import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
+import { useLab, useStrings } from '#ui/shared/use-lab.ts';
 import styles from './copy.module.css';
 import { warningsAbout } from './link-warnings.ts';
 import { LinkWarnings } from './LinkWarnings.tsx';
@@ -30,12 +30,13 @@ interface Props extends CopyResult {
 export function CopyNotice({ text, isCopied, button, offersFile, close }: Props) {
   const strings = useStrings(copyStrings);
   const { dismiss } = useStrings(commonStrings);
-  const hasManual = useLabState(({ live, embedded }) => live === undefined && !embedded && !isSavedPage);
+  const lab = useLab();
+  const { can } = controllerOf(lab);
+  const hasManual = can.browse && !isSavedPage;
   const manually = isCopied ? null : <SelectedText key={text} text={text} />;
   const warnings = warningsAbout(text, strings);
-  const lab = useLab();
   const omitted = localContentOf(lab);
-  const takesRemarks = offersFile && canRemark(lab);
+  const takesRemarks = offersFile && can.remark;
   if (button === null || (isCopied && omitted === null && warnings.length === 0 && !takesRemarks)) return manually;
   return (
     <Floating button={button} close={close}>

@@ -30,7 +30,7 @@ const explainInWorker: Explain = (job, inPlace) => (worker ??= startExplaining()
 
 export function OriginVerdict({ scenario }: { readonly scenario: Scenario }) {
   const plugin = useLabState((state) => state.plugin);
-  const isHidden = useControl(({ secrecy, canPlay }) => secrecy !== null || !canPlay);
+  const isHidden = useControl(({ can, canPlay }) => !can.seeAnswers || !canPlay);
   const [verdict, setVerdict] = useState<Verdict | Error | null>(null);
   useEffect(() => {
     let isCurrent = true;

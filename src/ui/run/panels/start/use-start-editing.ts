@@ -6,7 +6,7 @@ export function useStartEditing() {
   const lab = useLab();
   const controller = useController();
   const row = useControl(({ mode }) => (mode.kind === 'editing-start' ? mode.row : null));
-  const isOffered = useControl(({ canEditStart }) => canEditStart);
+  const isOffered = useControl(({ can }) => can.editStart);
   return {
     isOffered,
     row,

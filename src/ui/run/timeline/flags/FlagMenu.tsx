@@ -1,7 +1,7 @@
 /** The menu of a flag. It lists the flag's actions, with buttons to go to each and to open the list of steps. */
 import { Popover } from '@base-ui/react/popover';
 import type { RefObject } from 'react';
-import { canEditSteps, openSteps } from '#app/play/compare/step-access.ts';
+import { openSteps } from '#app/play/compare/step-access.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { useControl } from '#ui/run/use-controller.ts';
 import { useLab, useStrings } from '#ui/shared/use-lab.ts';
@@ -37,7 +37,7 @@ export function FlagMenu({ button, flags, open, onOpen }: Props) {
 function Act({ flag, close }: { readonly flag: Flag; readonly close: () => void }) {
   const lab = useLab();
   const strings = useStrings(timelineStrings);
-  const canEdit = useControl(canEditSteps);
+  const canEdit = useControl(({ can }) => can.editSteps);
   const goThere = (): void => {
     lab.seek(flag.seq);
     close();

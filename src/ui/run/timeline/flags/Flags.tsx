@@ -12,7 +12,6 @@ import {
   type Ref,
   type RefObject,
 } from 'react';
-import { canEditSteps } from '#app/play/compare/step-access.ts';
 import type { Branch } from '#app/run/branch.ts';
 import { joinClauses } from '#base/prose.ts';
 import type { Millis } from '#model/protocol.ts';
@@ -164,7 +163,7 @@ function FlagButton({
   const [flag] = flags;
   const alone = flags.length === 1;
   const actions = flags.map(({ text, at }) => strings.flag(text, at));
-  const canEdit = useControl(canEditSteps);
+  const canEdit = useControl(({ can }) => can.editSteps);
   const movable = alone && canEdit && flag.error === null ? flag : null;
   const { handlers, onKeyDown: drag, wasDragged } = useFlagDrag(movable, diagram, moving, setMoving, onMove);
   return (

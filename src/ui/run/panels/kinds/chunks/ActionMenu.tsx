@@ -46,5 +46,5 @@ function Item({ action }: { readonly action: PanelAction }) {
 async function perform(lab: Lab, { choices }: PanelAction): Promise<void> {
   // The choices are queued together, so that no time passes between them.
   const applied = await Promise.all(choices.map((choice) => lab.choose(choice)));
-  if (applied.every(Boolean) && playRateOf(lab) === 'continuous' && controllerOf(lab).canPlay) lab.play();
+  if (applied.every(Boolean) && playRateOf(controllerOf(lab)) === 'continuous' && controllerOf(lab).canPlay) lab.play();
 }
