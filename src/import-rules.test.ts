@@ -150,6 +150,11 @@ const lintBreaches: readonly [path: string, text: string, rule: string][] = [
     'no-restricted-imports',
   ]),
   ['app/worker.ts', "export const b = new Worker('b.js');", 'no-restricted-globals'],
+  ...['app/site/address', 'ui/pages', 'tools/web-page'].flatMap((folder): [string, string, string][] => [
+    [`${folder}/pushes.ts`, "history.pushState(null, '', '#a');", 'no-restricted-globals'],
+    [`${folder}/chooses.ts`, "export const b = (c: 'pushState') => history[c](null, '');", 'no-restricted-globals'],
+    [`${folder}/replaces.ts`, "window.history.replaceState(null, '', '#a');", 'no-restricted-properties'],
+  ]),
   ['ui/run/later.ts', "export const b = () => import('#ui/pages/own.ts');", 'no-restricted-imports'],
   ['ui/run/type-only.ts', "export type { a } from '#ui/root/own.ts';", 'no-restricted-imports'],
   ['ui/shared/deep/styles.ts', "import '#ui/run/stage/stage.module.css';", 'no-restricted-imports'],

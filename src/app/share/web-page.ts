@@ -18,4 +18,6 @@ export interface SavedPage {
   /** Whether the reader came to the current address from the saved run, and not through another link. */
   isFromSavedRun(): boolean;
   openSavedRun(): void;
+  /** What every history entry must hold, so that a reload knows which saved run it came from. */
+  markOfEntry(): object;
 }

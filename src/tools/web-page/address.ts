@@ -3,36 +3,29 @@
  * each history entry records which saved run it came from. A reload then keeps the reader's moment, unless the file has changed.
  */
 import type { SavedPage } from '#app/share/web-page.ts';
+import { entryState, pushEntry, replaceEntry } from '#app/site/address/history.ts';
 
 const NAMES_NOTHING = /^#?\/?[?&]?(lang=[\w-]*)?$/;
 
-const sourceOfEntry = (): string | undefined => (history.state as { savedRun?: string } | null)?.savedRun;
+const sourceOfEntry = (): unknown => entryState()['savedRun'];
 
-export function followAddress(link: string): Pick<SavedPage, 'isFromSavedRun' | 'openSavedRun'> {
+export function followAddress(link: string): Pick<SavedPage, 'isFromSavedRun' | 'openSavedRun' | 'markOfEntry'> {
   let source = sourceOfEntry();
-  for (const method of ['pushState', 'replaceState'] as const) {
-    const original = history[method].bind(history);
-    history[method] = (state: object | null, unused, url) => {
-      // In a `srcdoc` frame, a relative address would be resolved against that of the parent.
-      const isFixed = url != null && !/^(https?|file):$/.test(location.protocol);
-      const target = isFixed ? location.href.replace(/#.*/, '') + String(url).replace(/^[^#]*/, '') : url;
-      original({ ...state, savedRun: source }, unused, target);
-    };
-  }
-  const writeLink = (method: 'pushState' | 'replaceState'): void => {
+  const writeLink = (write: typeof pushEntry): void => {
     source = link;
     const language = /[#&?](lang=[\w-]+)/.exec(location.hash)?.[1];
-    history[method](null, '', language === undefined ? link : `${link}&${language}`);
+    write(language === undefined ? link : `${link}&${language}`, { savedRun: link });
   };
-  if (NAMES_NOTHING.test(location.hash) || (source ?? link) !== link) writeLink('replaceState');
+  if (NAMES_NOTHING.test(location.hash) || (source ?? link) !== link) writeLink(replaceEntry);
   addEventListener('popstate', () => {
-    if (/^#?\/?$/.test(location.hash)) writeLink('replaceState');
+    if (/^#?\/?$/.test(location.hash)) writeLink(replaceEntry);
     else if (!NAMES_NOTHING.test(location.hash)) source = sourceOfEntry();
   });
   return {
     isFromSavedRun: () => source === link,
+    markOfEntry: () => ({ savedRun: source }),
     openSavedRun() {
-      writeLink('pushState');
+      writeLink(pushEntry);
       dispatchEvent(new PopStateEvent('popstate'));
     },
   };

@@ -10,7 +10,7 @@ import { draftsOf } from '#app/screen/drafts.ts';
 import { keepPreferences } from '#app/screen/preferences.ts';
 import { waitUntil } from '#app/screen/wait-until.ts';
 import { openFirstRun } from '#app/site/address/first-run.ts';
-import { completeChange } from '#app/site/address/pace.ts';
+import { completeChange } from '#app/site/address/history.ts';
 import { resumeRemarks } from '#app/site/address/remarks-entry.ts';
 import { syncAddress } from '#app/site/address/sync-address.ts';
 import type { LabState } from '#app/state.ts';

@@ -1,6 +1,7 @@
 /** The address of a myth's card, such as `#/learn/misconceptions?claim=all-acceptors`. */
 import type { ClaimId } from '#app/learn/claims/claims.ts';
 import type { Lab } from '#app/lab.ts';
+import { replaceEntry } from '#app/site/address/history.ts';
 
 export const claimAddress = (id: ClaimId): string => `#/learn/misconceptions?claim=${id}`;
 
@@ -12,7 +13,7 @@ export function claimInAddress(): string | null {
 
 /** Replaces the page's history entry, so that Back from a run leads to its card. */
 export function writeClaimAddress(id: ClaimId): void {
-  history.replaceState(null, '', claimAddress(id));
+  replaceEntry(claimAddress(id), null);
 }
 
 export function showClaimCard(lab: Lab, id: ClaimId): void {

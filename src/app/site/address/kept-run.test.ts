@@ -14,7 +14,7 @@ import { labInFakePage, SOURCES } from '#testing/saved-runs/page.ts';
 import { linkTo as linkToScreen } from './address.ts';
 import { earlierRunOf } from './earlier-runs.ts';
 import { openFirstRun } from './first-run.ts';
-import { completeChange } from './pace.ts';
+import { completeChange } from './history.ts';
 import { syncAddress } from './sync-address.ts';
 
 /** Opens a run of 60 events in a tab with a history. */

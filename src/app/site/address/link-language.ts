@@ -8,6 +8,7 @@ import { loadLanguageOrEnglish } from '#app/screen/languages.ts';
 import type { Screen } from '#app/screen/screen.ts';
 import { Stored, TEXT } from '#app/screen/stored.ts';
 import type { Preferences } from '#app/state.ts';
+import { entryState, replaceEntry } from './history.ts';
 import type { Language } from '#model/language.ts';
 
 /** Keeps the language of a link when the tab is reloaded. */
@@ -57,7 +58,7 @@ export function followLinkLanguage(screen: Screen): void {
     if (isAlone) event.stopImmediatePropagation();
     if (isAlone && !(event instanceof HashChangeEvent)) return;
     const language = takeFromAddress(embedded);
-    if (isAlone) history.replaceState(null, '', (event as HashChangeEvent).oldURL);
+    if (isAlone) replaceEntry((event as HashChangeEvent).oldURL, null);
     if (language !== null) screen.showLanguage(language);
   };
   window.addEventListener('popstate', onAddress);
@@ -73,7 +74,7 @@ function takeFromAddress(embedded: boolean): Language | null {
   const { pathname, search, hash } = location;
   const [query, fragment] = [splitLanguage(search), splitLanguage(hash)];
   if (fragment.rest !== hash || (query.rest !== search && !embedded))
-    history.replaceState(history.state, '', pathname + (embedded ? search : query.rest) + fragment.rest);
+    replaceEntry(pathname + (embedded ? search : query.rest) + fragment.rest, entryState());
   const language = fragment.language ?? query.language;
   if (language !== null && !embedded) linkLanguage.set(language);
   return language;

@@ -1,5 +1,6 @@
 /** Decides whether to show the introduction: only on a device's first visit, without a link and outside a frame. */
 import { isNewVisitor } from '#app/screen/visit.ts';
+import { entryState } from './history.ts';
 
 export function isFirstVisit({ hash, search }: Pick<Location, 'hash' | 'search'>, embedded: boolean): boolean {
   const query = new URLSearchParams(search);
@@ -9,8 +10,7 @@ export function isFirstVisit({ hash, search }: Pick<Location, 'hash' | 'search'>
 }
 
 /** Whether the run of the current history entry has been on screen. `sync-address.ts` marks such entries. */
-export const wasEntryVisited = (): boolean => (history.state as { visited?: true } | null)?.visited === true;
+export const wasEntryVisited = (): boolean => entryState()['visited'] === true;
 
 /** Whether the current history entry is a new link, or one whose run the reader has not changed. */
-export const wasEntryReceived = (): boolean =>
-  !wasEntryVisited() || (history.state as { received?: boolean }).received === true;
+export const wasEntryReceived = (): boolean => !wasEntryVisited() || entryState()['received'] === true;

@@ -1,6 +1,7 @@
 /** Keeps the author's draft and the reader's place in the browser's history, so that a reload finds them. */
 import type { Lab } from '#app/lab.ts';
 import { handoutForAddress, lastPlaces, runOnScreen, type RemarksEntry } from '#app/play/handout.ts';
+import { entryState } from './history.ts';
 import type { PluginSource } from '#model/plugin.ts';
 
 export function remarksEntryOf(lab: Lab): RemarksEntry | null {
@@ -11,7 +12,7 @@ export function remarksEntryOf(lab: Lab): RemarksEntry | null {
 }
 
 export function remarksInEntry(): RemarksEntry | null {
-  return (history.state as { readonly remarks?: RemarksEntry | null } | null)?.remarks ?? null;
+  return (entryState()['remarks'] as RemarksEntry | undefined) ?? null;
 }
 
 /** Call this once the address of the current entry has been opened. */

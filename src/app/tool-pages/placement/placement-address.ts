@@ -6,7 +6,7 @@
 import type { Language } from '#model/language.ts';
 import { explain, detailed } from '#app/share/strings/strings.ts';
 import { Drafts } from '#app/screen/drafts.ts';
-import { cancelReplacement, replaceEntry } from '#app/site/address/pace.ts';
+import { cancelUpdate, entryState, updateAddress } from '#app/site/address/history.ts';
 import { newMembers, rosterOf } from '#placement/lab/plan.ts';
 import type { LoadError } from '#app/share/strings/load-error.ts';
 import { PLACEMENT_ADDRESS } from './example-address.ts';
@@ -41,8 +41,8 @@ async function createEntry(): Promise<{ readonly state: EntryState; readonly has
   return { state, hash: `${PLACEMENT_ADDRESS}?keys=own&${query}` };
 }
 
-function openEntry({ plan, at, follow }: LinkedPlan, needsOwnKeys: boolean, state: EntryState | null): void {
-  const ownKeys = state?.ownKeys;
+function openEntry({ plan, at, follow }: LinkedPlan, needsOwnKeys: boolean, state: EntryState): void {
+  const { ownKeys } = state;
   if (ownKeys) placement.setState({ ownKeys });
   if (needsOwnKeys && ownKeys)
     return openPlan({ ...plan, keys: { kind: 'pasted', keys: ownKeys.keys } }, at, state.follow);
@@ -58,7 +58,7 @@ export function followPlacement(language: Language, drafts = new Drafts(true)): 
     const entry = await createEntry();
     if (isStopped || !OWN_ADDRESS.test(location.hash)) return;
     written = entry.hash;
-    replaceEntry(drafts, entry);
+    updateAddress(drafts, entry.hash, entry.state);
   };
   const read = async (): Promise<void> => {
     const query = OWN_ADDRESS.exec(location.hash)?.[1];
@@ -66,7 +66,7 @@ export function followPlacement(language: Language, drafts = new Drafts(true)): 
     written = location.hash;
     const parameters = new URLSearchParams(query);
     if (openExample(parameters)) return;
-    const state = history.state as EntryState | null;
+    const state = entryState() as EntryState;
     const linked = (await decodePlan(query)) ?? findUnknownExample(query);
     if (linked === null) return;
     if ('kind' in linked) placement.setState({ problem: explain(linked, language) });
@@ -81,7 +81,7 @@ export function followPlacement(language: Language, drafts = new Drafts(true)): 
   return () => {
     stop();
     isStopped = true;
-    cancelReplacement();
+    cancelUpdate();
     window.removeEventListener('hashchange', onHash);
   };
 }

@@ -1,5 +1,6 @@
 /** The frame of a page of the manual: the contents on the left, and the text beside them. */
 import { useEffect, useId, useLayoutEffect, useRef, type ReactNode } from 'react';
+import { entryState } from '#app/site/address/history.ts';
 import type { Language } from '#model/language.ts';
 import { GLOSSARY_PATH, addressInManual } from '#model/manual.ts';
 import { useMedia } from '#ui/shared/hooks/use-media.ts';
@@ -29,7 +30,7 @@ export function DocsFrame({ name, title, language, section, aside, children }: P
   const main = frame.ref;
   useEffect(() => {
     // After Back, the frame has restored the position at which the reader left.
-    if (section === null || (history.state as { readonly scrollTop?: number } | null)?.scrollTop !== undefined) return;
+    if (section === null || 'scrollTop' in entryState()) return;
     const target = main.current!.querySelector<HTMLElement>(`[data-section="${CSS.escape(section)}"]`);
     target?.scrollIntoView();
     target?.focus({ preventScroll: true });

@@ -1,6 +1,6 @@
 /** The layout of a page that compares systems: its main conclusions, the table of experiments, and anything further. */
 import type { ReactNode } from 'react';
-import { replacePageQuery } from '#app/site/address/page-query.ts';
+import { updatePage } from '#app/site/address/history.ts';
 import type { PagePath } from '#app/site/address/site-address.ts';
 import { decodePair, encodePair } from '#app/tool-pages/experiments/pair-link.ts';
 import type { Suite } from '#app/tool-pages/experiments/suite.ts';
@@ -58,7 +58,7 @@ export function ComparisonPage({ title, page, query, suite, plugins: { known, re
           plugins={needed}
           texts={texts.table}
           chosen={pair}
-          setChosen={(next) => replacePageQuery(lab, page, encodePair(suite, next))}
+          setChosen={(next) => updatePage(lab, page, encodePair(suite, next))}
         />
         {children}
       </div>

@@ -5,8 +5,7 @@ import { pluginNamed } from '#app/plugins/plugins.ts';
 import { draftsOf, type Drafts } from '#app/screen/drafts.ts';
 import type { LoadError } from '#app/share/strings/load-error.ts';
 import { explain } from '#app/share/strings/strings.ts';
-import { delayOfEdit, recordChange } from '#app/site/address/pace.ts';
-import { replacePageQuery } from '#app/site/address/page-query.ts';
+import { updatePage } from '#app/site/address/history.ts';
 import { exploration, isUntouched, type ExploreDraft } from '#app/tool-pages/explore/explore.ts';
 import { decodeSearch, encodeSearch, type LinkedSearch } from '#app/tool-pages/explore/search-link.ts';
 import type { Language } from '#model/language.ts';
@@ -85,14 +84,10 @@ export function useSearchAddress(query: string): Opened {
       if (next === OWN_QUERY) drafts.set(nameOfDraft(next), draft);
       synced.current = { query: next, draft };
       setOpened((last) => (last !== null && 'kind' in last ? null : last));
-      recordChange(drafts, { hash: `#/${SEARCH_PAGE.path}?${next}`, state: history.state }, true);
-      replacePageQuery(lab, SEARCH_PAGE, next);
+      updatePage(lab, SEARCH_PAGE, next);
     };
-    const timer = setTimeout(() => void write(), delayOfEdit());
-    return () => {
-      isWanted = false;
-      clearTimeout(timer);
-    };
+    void write();
+    return () => void (isWanted = false);
   }, [lab, query, draft, opened]);
 
   return opened;

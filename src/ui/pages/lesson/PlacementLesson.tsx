@@ -12,6 +12,7 @@ import { recordProgress } from '#app/learn/course/progress.ts';
 import { courseStrings } from '#app/learn/course/strings/en.ts';
 import { placementLink } from '#app/tool-pages/placement/placement-address.ts';
 import { openPlan, placement } from '#app/tool-pages/placement/placement-store.ts';
+import { replaceEntry } from '#app/site/address/history.ts';
 import { Choices } from '#ui/run/guide/Choices.tsx';
 import { guideStrings } from '#ui/run/guide/strings/en.ts';
 import { useHiddenAnswers } from '#ui/run/use-controller.ts';
@@ -30,11 +31,11 @@ const BEFORE_JOINING = { ...LESSON_PLAN, changes: [] };
 function useLessonAddress({ lesson, step, answer }: PlacementLessonState): () => void {
   const embedded = useLabState((state) => state.embedded);
   useEffect(() => {
-    if (!embedded) history.replaceState(null, '', `#${placementLessonLink({ lesson, step, answer })}`);
+    if (!embedded) replaceEntry(`#${placementLessonLink({ lesson, step, answer })}`, null);
   }, [lesson, step, answer, embedded]);
   return () => {
     placementLesson.setState(null, true);
-    if (!embedded) void placementLink().then((hash) => history.replaceState(null, '', hash));
+    if (!embedded) void placementLink().then((hash) => replaceEntry(hash, null));
   };
 }
 

@@ -5,9 +5,12 @@ import type { Lab } from '#app/lab.ts';
 import { addressQueryOf, keepTest, openAddressQuery } from '#app/tool-pages/load/kept-test.ts';
 import { loadPage, openTest, pageOfTest, queryOf, type LoadState } from '#app/tool-pages/load/load-store.ts';
 import { testOfExperiment } from '#app/tool-pages/load/load-test.ts';
+import { updatePage } from '#app/site/address/history.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { plugins } from '#ui/shared/loading/plugins.ts';
 import { useLab } from '#ui/shared/use-lab.ts';
+
+const pathOf = (name: LoadPageName) => ({ name, path: name });
 
 /**
  * Opens the test that the address names, and rewrites the address when the test changes. A test that belongs on the other
@@ -26,15 +29,8 @@ export function useLoadTest(name: LoadPageName, query: string): LoadState {
   useEffect(() => {
     const write = (): void => {
       const { test, linkProblem } = loadPage.getState();
-      const wanted = addressQueryOf(loadPage.getState());
-      const { page: open, dialog } = lab.store.getState();
-      if (open?.type !== name || test === null || linkProblem !== null) return;
-      const next = { type: pageOfTest(test), query: wanted };
-      if (next.type === name && wanted === (open.query ?? '')) return;
-      // The entry is replaced first, so that the lab finds its page in the address and adds none.
-      if (/^#\/?(?:load|store)\b/.test(location.hash))
-        history.replaceState(null, '', `#/${next.type}${wanted && `?${wanted}`}`);
-      lab.screen.store.setState({ page: next, dialog: dialog === open ? next : dialog });
+      if (test !== null && linkProblem === null)
+        updatePage(lab, pathOf(name), addressQueryOf(loadPage.getState()), pathOf(pageOfTest(test)));
     };
     void openAddressQuery(lab, plugins(), query, name).then(() => query === '' && write());
     return loadPage.subscribe((now, before) => queryOf(now) !== queryOf(before) && write());

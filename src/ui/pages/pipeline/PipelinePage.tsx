@@ -3,7 +3,7 @@ import { ArrowRight, FilePlus } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import { draftsOf } from '#app/screen/drafts.ts';
-import { replacePageQuery } from '#app/site/address/page-query.ts';
+import { updatePage } from '#app/site/address/history.ts';
 import { EXPERIMENTS } from '#app/tool-pages/pipeline/experiments.ts';
 import { keepFiles } from '#app/tool-pages/pipeline/kept-files.ts';
 import { encodePipelineQuery } from '#app/tool-pages/pipeline/pipeline-address.ts';
@@ -58,7 +58,7 @@ function useAddress(query: string): void {
     const write = (): void => {
       const state = pipeline.getState();
       if (state.refusal?.kind !== 'address')
-        replacePageQuery(lab, { name: 'pipeline', path: 'tools/pipeline' }, encodePipelineQuery(state));
+        updatePage(lab, { name: 'pipeline', path: 'tools/pipeline' }, encodePipelineQuery(state));
     };
     draftsOf(lab).follow('pipeline', pipeline, ['copies']);
     openPipelineQuery(query);

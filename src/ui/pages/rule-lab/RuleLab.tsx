@@ -1,7 +1,7 @@
 /** The rules of one subject or of all: what each is for, what is violated without it, and a run that shows it. */
 import { useDeferredValue, useState } from 'react';
 import { draftsOf } from '#app/screen/drafts.ts';
-import { replaceEntry } from '#app/site/address/pace.ts';
+import { updateAddress } from '#app/site/address/history.ts';
 import { VIOLATIONS } from '#app/tool-pages/rule-lab/violations.ts';
 import { subjectStrings } from '#app/site/subjects/strings/en.ts';
 import { groupByFamily, KEY_PLACEMENT } from '#app/site/subjects/subjects.ts';
@@ -32,15 +32,13 @@ export function RuleLab({ title, path, query }: PageProps) {
   const [typed, setTyped] = useState(new URLSearchParams(query).get('find') ?? '');
   usePageLink(() => addressOf(chosen, typed));
   const drafts = draftsOf(useLab());
-  const writeAddress = (subject: string, filter: string): void =>
-    replaceEntry(drafts, { hash: addressOf(subject, filter), state: history.state });
   const choose = (subject: string): void => {
     setChosen(subject);
-    writeAddress(subject, typed);
+    updateAddress(drafts, addressOf(subject, typed));
   };
   const type = (filter: string): void => {
     setTyped(filter);
-    writeAddress(chosen, filter);
+    updateAddress(drafts, addressOf(chosen, filter));
   };
   return (
     <ViewFrame title={title} text={strings.text}>

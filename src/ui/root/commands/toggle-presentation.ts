@@ -1,4 +1,5 @@
 import type { Lab } from '#app/lab.ts';
+import { entryState, replaceEntry } from '#app/site/address/history.ts';
 
 /** Toggles presentation mode and updates the URL, so that the mode survives a reload. */
 export function togglePresentation({ screen }: Lab): void {
@@ -7,5 +8,5 @@ export function togglePresentation({ screen }: Lab): void {
   const url = new URL(location.href);
   url.searchParams.delete('present');
   if (presenting) url.search += url.search === '' ? 'present' : '&present';
-  history.replaceState(history.state, '', url);
+  replaceEntry(url.href, entryState());
 }

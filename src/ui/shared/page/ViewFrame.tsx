@@ -1,5 +1,6 @@
 /** The frame of a page: its heading, the title of the browser's tab, the focus and the scroll position. */
 import { useEffect, useId, useLayoutEffect, useRef, type MouseEvent, type ReactNode } from 'react';
+import { entryState, replaceEntry } from '#app/site/address/history.ts';
 import { useMedia } from '#ui/shared/hooks/use-media.ts';
 import { commonStrings } from '#ui/shared/strings/en.ts';
 import { useLabState, useStrings } from '#ui/shared/use-lab.ts';
@@ -68,13 +69,13 @@ export function usePageFrame(title: string) {
 
 /** Moves the focus to the page, unless its content has taken it. After Back, also restores the scroll position. */
 function enter(main: HTMLElement): void {
-  const saved = (history.state as { readonly scrollTop?: number } | null)?.scrollTop;
-  if (saved !== undefined) main.scrollTop = saved;
+  const saved = entryState()['scrollTop'];
+  if (typeof saved === 'number') main.scrollTop = saved;
   if (!main.contains(document.activeElement)) main.focus({ preventScroll: true });
 }
 
 /** Browsers restore only the scroll position of the window, and a page scrolls inside it. */
 function saveScrollPosition({ target, currentTarget }: MouseEvent<HTMLElement>): void {
   if ((target as Element).closest('a') !== null)
-    history.replaceState({ ...history.state, scrollTop: currentTarget.scrollTop }, '');
+    replaceEntry(location.hash, { ...entryState(), scrollTop: currentTarget.scrollTop });
 }
