@@ -5,7 +5,7 @@ import { allRepairsAt } from '#app/play/faults/heal.ts';
 import { controllerOf } from '#app/play/stepping/controller.ts';
 import { loseLastMessages } from '#app/play/stepping/lose-messages.ts';
 import { nextRound } from '#app/play/stepping/step-round.ts';
-import { trafficChoices } from '#app/play/stepping/traffic.ts';
+import { trafficChoices } from '#app/play/stepping/traffic-toggle.ts';
 import { momentOf } from '#app/state.ts';
 import { isolate } from '#kernel/partitions.ts';
 import type { Choice } from '#model/choice.ts';
