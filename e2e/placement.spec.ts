@@ -196,7 +196,9 @@ test.describe('on a phone', () => {
     await button(page, 'Details').click();
     await button(page, 'Servers').click();
     const name = view(page).getByRole('textbox', { name: 'Name of the new server' });
-    await name.fill('redis-prod-eu-05');
+    await name.fill('redis-prod-eu-04, n1');
+    await expect(view(page).getByRole('alert')).toHaveText('There is already a server named n1.');
+    await name.fill('redis-prod-eu-04:2, redis-prod-eu-05');
     await button(page, 'Add a server').click();
     await expect(headline(page)).toContainText('Adding redis-prod-eu-05');
     await expect(name).toHaveValue('');

@@ -35,7 +35,7 @@ const drawing = [
 const allowed: Record<string, readonly string[]> = {
   base: [],
   model: ['base'],
-  placement: ['base', 'model', '@noble/hashes/sha2.js', '@noble/hashes/legacy.js'],
+  placement: ['base', 'model', '@noble/hashes/sha2.js', '@noble/hashes/legacy.js', 'ipaddr.js'],
   balancing: ['base', 'model', 'placement', 'ipaddr.js'],
   chunking: ['base', 'model', '@noble/hashes/sha2.js', '@noble/hashes/legacy.js'],
   kernel: ['base', 'model'],

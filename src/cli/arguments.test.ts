@@ -102,19 +102,10 @@ test('--save - writes the run to stdout in a form that replay accepts', async ()
   expect(JSON.parse((await call('replay - --json', { '-': out })).out).link).toBe(link);
 });
 
-test.each([
-  ['run raft --until 10', 'consensus-lab run: --until: 10 is read as 10ms; write 10s for seconds'],
-  ['place ketama --nodes a:1,5,b --keys keys.txt', /^consensus-lab place: '5' is treated as a node name; /],
-  ['place ketama --nodes "a;b,c" --keys keys.txt', /^consensus-lab place: 'a;b' is treated as a node name; /],
-  [
-    'place ketama --nodes a:50%,b:50% --keys keys.txt',
-    /^consensus-lab place: 'a:50%', 'b:50%' are treated as node names/,
-  ],
-])('%s works, with a warning', async (line, warning) => {
-  const { code, out, err } = await call(line);
+test('a time without a unit works, with a warning', async () => {
+  const { code, out, err } = await call('run raft --until 10');
   expect([code, out === '']).toEqual([0, false]);
-  if (typeof warning === 'string') expect(err).toBe(warning);
-  else expect(err).toMatch(warning);
+  expect(err).toBe('consensus-lab run: --until: 10 is read as 10ms; write 10s for seconds');
 });
 
 test('numeric node names cause no warning if all names are numeric', async () => {

@@ -138,7 +138,7 @@ export interface MoveDocument
   /** With --ring-size and --replicas: the old and new replicas of each key for which they change. */
   readonly replicas?: { readonly [key: string]: readonly [from: readonly string[], to: readonly string[]] };
   readonly scheme: string;
-  /** The fraction of keys that hash % n would move for the same numbers of nodes. */
+  /** The fraction of these keys that hash % n over the running nodes would move. */
   readonly modulo: number;
   /** The old and new owner of each key that moves. null means that no node is up. */
   readonly keys: { readonly [key: string]: readonly [from: string | null, to: string | null] };

@@ -5,7 +5,9 @@ import { guardBytes } from '#base/memory-guard.ts';
 import { listAssumptions } from '#placement/assumptions.ts';
 import { countLoss, keepsFailed, liveHolderNames, placeCopies } from '#placement/copies.ts';
 import { built, completeSettings } from '#placement/build.ts';
+import { readKeyList } from '#placement/key-list.ts';
 import { balanceOf, measuresOf } from '#placement/measures.ts';
+import { readNodes } from '#placement/nodes.ts';
 import {
   member,
   PlacementError,
@@ -23,15 +25,13 @@ import { SCHEMES, schemeNamed } from '#placement/schemes/schemes.ts';
 import { assumptionsText, errorText } from '#placement/strings/strings.ts';
 import { BadInput } from './bad-input.ts';
 import { throwFirstLoadError, LANGUAGE, withSuggestion, strings } from './input.ts';
-import type { PlaceOptions, PlaceResult } from './types.ts';
+import type { PlaceNode, PlaceOptions, PlaceResult } from './types.ts';
 
 export function placeKeys(name: string, options: PlaceOptions): PlaceResult {
-  const { nodes, keys, replicas, settings = {}, ringSize, keyPositions } = options;
+  const { nodes, replicas, settings = {}, ringSize, keyPositions } = options;
   const named = schemeOf(name);
-  const members = nodes.map((node) => {
-    const { id, ...rest } = typeof node === 'string' ? { id: node } : node;
-    return member(id, Object.fromEntries(Object.entries(rest).filter(([, value]) => value !== undefined)));
-  });
+  const members = typeof nodes === 'string' ? asBadInput(() => readNodes(nodes), 'nodes: ') : nodes.map(toMember);
+  const keys = typeof options.keys === 'string' ? readKeyList(options.keys) : options.keys;
   return asBadInput(() => {
     if (ringSize === undefined && (keyPositions || members.some(({ positions }) => positions)))
       throw new BadInput(strings.positionsWithoutSize);
@@ -42,6 +42,11 @@ export function placeKeys(name: string, options: PlaceOptions): PlaceResult {
     const placement = built(scheme, members, settingsOf(scheme, settings), { keys, before: null });
     return resultOf(placement, keys, replicas ?? null, apartOf(members));
   });
+}
+
+function toMember(node: string | PlaceNode): Member {
+  const { id, ...rest } = typeof node === 'string' ? { id: node } : node;
+  return member(id, Object.fromEntries(Object.entries(rest).filter(([, value]) => value !== undefined)));
 }
 
 export function withPositions({ id }: Scheme, size: number, keys: ReadonlyMap<string, number>): Scheme {

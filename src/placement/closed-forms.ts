@@ -10,18 +10,6 @@ export function ringCv(n: number, v: number, keys = Infinity): number {
   return Math.sqrt((n - 1) * (1 / keys + (1 - 1 / keys) / (n * v + 1)));
 }
 
-/**
- * The fraction of keys that hash % n moves when n becomes m, which is n / (n + 1) for one added member. A key stays if
- * both remainders are equal.
- */
-export function modMoved(n: number, m: number): number {
-  return 1 - Math.min(n, m) / ((n / greatestDivisor(n, m)) * m);
-}
-
-function greatestDivisor(a: number, b: number): number {
-  return b === 0 ? a : greatestDivisor(b, a % b);
-}
-
 /** The distribution of a member's share of all keys. */
 export interface ShareForm {
   readonly cv: number;

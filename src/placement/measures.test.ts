@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { Rng } from '#base/rng.ts';
 import { VECTORS_ABSENT, vectors } from '#testing/real-systems/vectors.ts';
 import { built } from './build.ts';
-import { betaAtMost, expectedShares, modMoved, ringCv, shareForm } from './closed-forms.ts';
+import { betaAtMost, expectedShares, ringCv, shareForm } from './closed-forms.ts';
 import { ring } from './schemes/karger.ts';
 import { balanceOf, disruptionOf, leastBetween, leastMoved, measuresOf, movedKeys, type Assigned } from './measures.ts';
 import { member } from './placement.ts';
@@ -132,16 +132,6 @@ describe('closed forms', () => {
 
   test('10,000 keys on 50 nodes with 10 virtual nodes each deviate by 64.1 keys, where Pynamo measured 63.9', () => {
     expect(ringCv(50, 10, 10_000) * 200).toBeCloseTo(64.09, 1);
-  });
-
-  test('modulo moves n/(n+1) of the keys for one more member, and half when their number doubles', () => {
-    for (const n of [1, 2, 3, 10, 100]) expect(modMoved(n, n + 1)).toBeCloseTo(n / (n + 1), 12);
-    expect([modMoved(4, 8), modMoved(8, 4), modMoved(6, 4), modMoved(5, 5)]).toEqual([
-      0.5,
-      0.5,
-      expect.closeTo(1 - 4 / 12, 12),
-      0,
-    ]);
   });
 
   test('the beta function matches known values, its symmetry and the binomial sum', async () => {

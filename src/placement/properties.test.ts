@@ -6,7 +6,6 @@ import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { Rng } from '#base/rng.ts';
 import { built } from './build.ts';
-import { modMoved } from './closed-forms.ts';
 import { liveHolders, placeCopies } from './copies.ts';
 import { replicasOf } from './replicas.ts';
 import { md5 } from './hashes/digests.ts';
@@ -69,7 +68,9 @@ describe('from n members to n + 1', () => {
       const changed =
         digests.filter((digest) => digestModulo(digest, from) !== digestModulo(digest, to)).length / digests.length;
       expect(changed.toFixed(4)).toBe(share.toFixed(4));
-      expect(Math.abs(share - modMoved(from, to))).toBeLessThan(near(modMoved(from, to), digests.length));
+      // In theory, one more server moves n/(n+1) of the keys, and twice as many servers move half.
+      const expected = to === from + 1 ? from / to : 0.5;
+      expect(Math.abs(share - expected)).toBeLessThan(near(expected, digests.length));
     }
   });
 

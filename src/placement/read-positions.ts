@@ -1,6 +1,7 @@
 /** Reads positions on a ring as exercises write them: `0, 16`, `A=0, B at 16`, `N8 N14`, or a table with two columns. */
 import { toHalfWidth } from '#base/half-width.ts';
 import { splitLines } from '#base/lines.ts';
+import { LIST_MARKER } from './list-marker.ts';
 import { PlacementError } from './placement.ts';
 
 export interface Entry {
@@ -23,7 +24,6 @@ const MAX_CELL_LENGTH = 200;
 /** Longer numbers with a leading zero are refused, because they may be binary. */
 const NUMBER = /^[+-]?(?:0x[\da-f]+|0b[01]+|(?:[1-9]\d*|0\d?)(?:\.\d+)?(?:e[+-]\d+)?|\.\d+)$/i;
 const COMMENT_OR_RULE = /^(?:#(?!\d)|\/\/|```|sep=.$|[-=+|:\s]*$)/;
-const BULLET = /^(?:[-*•]|\d+[.)])\s+/;
 const LABEL = /^(?:(?:keys|nodes|servers|positions|ids|are|at)[:= ]+)+(?=\S)/i;
 const HEADING =
   /^(?:[\s_()°:]|(?:key|node|server|name|id|item|object|value|ring|position|hash|token|angle)s?|键|节点|名称|位置)+$/i;
@@ -90,7 +90,7 @@ const unquote = (text: string): string =>
     .replaceAll('""', '"');
 
 function splitCells(line: string): readonly string[] {
-  const list = line.replace(BULLET, '').replace(LABEL, '').replace(/\.$/, '');
+  const list = line.replace(LIST_MARKER, '').replace(LABEL, '').replace(/\.$/, '');
   return (list.replaceAll(/("[^"]*")|[[\]{}]/g, '$1').match(CELL) ?? [])
     .flatMap((cell) => (cell.includes('"') ? cell : cell.split(BETWEEN_ENTRIES)))
     .map((cell) => cell.trim())

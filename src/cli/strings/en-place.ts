@@ -3,9 +3,6 @@ import type { MoveDocument, PlaceDocument } from '#cli/documents.ts';
 import type { Loss } from '#placement/copies.ts';
 import type { Measures } from '#placement/measures.ts';
 
-/** An entry NAME:N of a node list. */
-type Numbered = Readonly<{ flag: string; entry: string; name: string; number: number }>;
-
 const count = (number: number, noun: string): string => `${number} ${noun}${number === 1 ? '' : 's'}`;
 const who = (name: string | null): string => name ?? 'none';
 
@@ -20,10 +17,10 @@ export const placeEnglish = {
       keys: number,
       share: number,
       least: number,
-      modulo: number,
+      modulo: number | null,
       survivors: number,
     ) =>
-      `${scheme} moves ${moved} of ${count(keys, 'key')}, ${percent(share, 2)}; the minimum for a load proportional to weight is ${percent(least, 2)}, and hash % n would move ${percent(modulo, 2)}; ${survivors} moved away from a node that is still in service`,
+      `${scheme} moves ${moved} of ${count(keys, 'key')}, ${percent(share, 2)}; the minimum for a load proportional to weight is ${percent(least, 2)}${modulo === null ? '' : `, and hash % n over the running nodes would move ${percent(modulo, 2)}`}; ${survivors} moved away from a node that is still in service`,
   },
   givenRing: (size: number, nodes: string, after: string = nodes) =>
     `On this ring of size ${size}, a key goes to the first node at or after its position.\nNodes: ${nodes}\n${after === nodes ? '' : `After: ${after}\n`}`,
@@ -44,20 +41,12 @@ export const placeEnglish = {
   noWeights: (scheme: string) => `${scheme} ignores weights`,
   noReplicas: (scheme: string) =>
     `in ${scheme}, a master never stores another master's keys, so each key has one node; list only the masters, and leave out --replicas`,
-  oddNames: (names: readonly string[]) =>
-    `${names.map((name) => `'${name}'`).join(', ')} ${names.length === 1 ? 'is treated as a node name' : 'are treated as node names'}; separate nodes with commas, and write weights as a:1.5 (see: help nodes)`,
   wrong: {
     noScheme: (known: readonly string[]) => `no scheme was given; use one of: ${known.join(', ')}`,
     nothingHashed: 'with --ring-size nothing is hashed; leave out --hash and --set',
     aScheme: 'a scheme',
     noSettings: (scheme: string) => `${scheme} has no settings`,
     emptyName: (flag: string) => `${flag}: a node name is missing; write the list like a,b:2,10.0.1.1:11211:600`,
-    noWeight: (flag: string, entry: string) =>
-      `${flag}: '${entry}' is not a valid node; write NAME, NAME:WEIGHT or NAME=WEIGHT, with a weight above 0`,
-    portsAndWeights: (port: Numbered, weight: Numbered) =>
-      `${port.flag}: '${port.entry}' looks like a port, but '${weight.entry}'${weight.flag === port.flag ? '' : ` in ${weight.flag}`} like a weight; write weights with =, as in ${weight.name}=${weight.number}, or ${weight.entry}=1 if that number is a port too`,
-    addressOrWeight: ({ flag, entry, name, number }: Numbered) =>
-      `${flag}: '${entry}' could be an IPv6 address or have a weight; write ${entry}=1 or ${name}=${number}`,
     noNodeFile: (flag: string, path: string) =>
       `${flag}: there is no file ${path}; for a node with this name, write ${path}=1`,
     noNodes: 'the file lists no nodes; write one per line',
@@ -102,7 +91,7 @@ export const placeHelpEnglish = {
     copiesShare: 'with --replicas: the fraction of all copies that move',
     replicas: 'with --ring-size and --replicas: the old and new replicas of each key for which they change',
     least: 'the minimum fraction that must move to keep each node’s load proportional to its weight',
-    modulo: 'the fraction that hash % n would move',
+    modulo: 'the fraction of these keys that hash % n over the running nodes would move',
     fromSurvivors: 'the number of keys that move away from a node that is still in service',
     pairs:
       'the number of keys that move between each pair of nodes, largest first: {from, to, keys}; null means no node',
@@ -112,7 +101,8 @@ export const placeHelpEnglish = {
     'Separate nodes with commas. Write each as `NAME`, `NAME:WEIGHT` or `NAME=WEIGHT`. A weight is a number above 0, and is 1 by default.',
     'Names may contain colons, so in `HOST:PORT:WEIGHT` the weight is the second number. A number after `=` is always a weight.',
     'In `NAME:N`, the number is a port if two nodes would otherwise have the same name. All other such numbers in a command are ports if each is 80, 443 or 1024 to 65535, and weights if none is. A mixture is refused, unless no name is an address and all numbers are below 1024.',
-    'Instead of a list, give a file with one node per line, or a count: `3` means n1,n2,n3.',
+    'Instead of a list, give a file with one node per line, or a count: `3` means n1,n2,n3. The file may be a YAML list, have a weight after each name, or be a table with the columns name, port and weight. Put a name that contains spaces in double quotes.',
+    'A list of keys has one key per line, or is a single line with commas. Empty lines, list markers and the spaces around a key are ignored. To keep them, write the key as a JSON string, such as `" a"`.',
   ],
   nodesLines: [
     ['a,b:2', 'b has weight 2'],

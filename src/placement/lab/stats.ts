@@ -12,14 +12,7 @@ import {
 } from '#placement/copies.ts';
 import { built } from '#placement/build.ts';
 import { expectedShares, type ShareForm } from '#placement/closed-forms.ts';
-import {
-  balanceOf,
-  disruptionOf,
-  leastBetween,
-  movedKeys,
-  type Balance,
-  type Disruption,
-} from '#placement/measures.ts';
+import { balanceOf, disruptionOf, leastBetween, type Balance, type Disruption } from '#placement/measures.ts';
 import {
   PlacementError,
   type Figure,
@@ -30,7 +23,7 @@ import {
 } from '#placement/placement.ts';
 import { replicasOf } from '#placement/replicas.ts';
 import { givenRing } from '#placement/schemes/given-ring.ts';
-import { mod } from '#placement/schemes/modulo.ts';
+import { measureModuloMoves } from '#placement/modulo-moves.ts';
 import { schemeNamed } from '#placement/schemes/schemes.ts';
 import type { Assumption } from '#placement/strings/en-assumptions.ts';
 import type { Params } from '#model/protocol.ts';
@@ -281,7 +274,9 @@ export class StatsCalculator {
       before: before && renamed(before.owners, placesIn(roster, before.members)),
       positions: new Float64Array(names.length).map((_, key) => placement.position(names[key]!)),
       marks: movedFrom ? markMoves(movedFrom, copies) : loss && markLoss(copies),
-      moves: movedFrom && movesOf(movedFrom, copies, this.moduloMoves(pane, movedFrom.members, members)),
+      moves:
+        movedFrom &&
+        movesOf(movedFrom, copies, measureModuloMoves(names, [movedFrom.members, members], pane, this.remainders)),
       loss,
       assumptions: listAssumptions(placement, plan.replicas, previous?.placement ?? null),
       bytes: placement.bytes,
@@ -289,19 +284,6 @@ export class StatsCalculator {
       followed: follow !== null && canFollow(follow, exercise) ? followed(placement, follow, plan, places) : null,
       exercise,
     };
-  }
-
-  private moduloMoves(pane: Pane, before: readonly Member[], after: readonly Member[]): number {
-    const settings = pane.scheme === mod.id ? pane.settings : {};
-    const { names } = this.keys;
-    const [was, is] = [before, after].map((all) => {
-      const members = all.filter(({ up }) => up);
-      if (members.length === 0) return { members, owners: new Int32Array(names.length).fill(-1) };
-      const name = JSON.stringify([members.length, settings]);
-      if (!this.remainders.has(name)) this.remainders.set(name, built(mod, members, settings).assign(names));
-      return { members, owners: this.remainders.get(name)! };
-    });
-    return movedKeys(was!, is!).length / Math.max(1, names.length);
   }
 }
 

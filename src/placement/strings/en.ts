@@ -118,6 +118,28 @@ const errors: { readonly [id: string]: (params: Params) => string } = {
   'taken-name': ({ member }) => `two nodes are named '${String(member)}'`,
   'no-weight': ({ member, weight }) =>
     `the weight of '${String(member)}' must be a number above 0, not ${String(weight)}`,
+  'not-a-node': ({ text }) =>
+    `'${String(text)}' cannot be read as a node; write NAME or NAME=WEIGHT, separate nodes with commas or line breaks, and put a name with spaces in double quotes`,
+  'invalid-node': ({ text }) =>
+    `'${String(text)}' is not a valid node; write NAME, NAME:WEIGHT or NAME=WEIGHT, with a weight above 0`,
+  'second-list': ({ text }) => `'${String(text)}' starts a second list; keep only one list, or remove this heading`,
+  'outside-the-list': ({ text }) =>
+    `'${String(text)}' has no list marker, unlike other lines; add one if it is a node, or else remove the line`,
+  'other-columns': ({ text }) =>
+    `'${String(text)}' looks like a heading; remove it, or give the table only the columns name, port and weight`,
+  'misplaced-heading': ({ text }) =>
+    `'${String(text)}' looks like a heading; keep one heading above the nodes, or write ${String(text)}=1 for a node with this name`,
+  'total-row': ({ text }) => `'${String(text)}' looks like a total; remove this line`,
+  'unlike-the-heading': ({ text }) =>
+    `'${String(text)}' does not match the heading; fill in each column, and write numbers as in 300 or 1.5`,
+  'number-among-names': ({ text }) =>
+    `'${String(text)}' is a number among names; write a weight as in a=1.5, or ${String(text)}=1 for a node with this name`,
+  'port-or-weight': ({ name, number }) =>
+    `${String(number)} could be a port or a weight; write ${String(name)}:${String(number)} for a port, or ${String(name)}=${String(number)} for a weight`,
+  'ports-and-weights': ({ port, text, name, number }) =>
+    `'${String(port)}' looks like a port, but '${String(text)}' like a weight; write weights with =, as in ${String(name)}=${String(number)}, or ${String(text)}=1 if that number is a port too`,
+  'address-or-weight': ({ text, name, number }) =>
+    `'${String(text)}' could be an IPv6 address or have a weight; write ${String(text)}=1 or ${String(name)}=${String(number)}`,
   'no-ring-size': ({ text }) =>
     `'${String(text)}' is not a ring size; write a whole number such as 64 or 2^6, up to 2^48`,
   'no-entries': () => 'the list is empty; write positions as in 0, 16 or A=0, B=16',
@@ -163,12 +185,13 @@ export const en = {
   values,
   /** Keyed by step, or by 'SCHEME STEP' if the step has a special meaning in one scheme. */
   steps,
-  /** Keyed by the ID of a PlacementError. Each is one line without a full stop. */
   doubts: {
     oneServer: 'all positions belong to one server; for separate servers, write only the numbers',
     numberedNames: 'each numbered name is a separate server; for virtual nodes, repeat a name, as in A=10, A=35',
   },
+  /** Keyed by the ID of a PlacementError. Each is one line without a full stop. */
   errors,
+  onLine: (line: number, error: string) => `line ${line}: ${error}`,
 };
 
 /** Formats a 32-bit integer score or a weighted one. */

@@ -50,7 +50,7 @@ describe.each(LANGUAGES)('in %s', (language) => {
   });
 
   test('exactly the errors that are thrown have a message', () => {
-    const thrown = [...code.matchAll(/new PlacementError\('([a-z-]+)'/g)].map(([, id]) => id!);
+    const thrown = [...code.matchAll(/(?:new PlacementError|refuseEntry)\(\s*'([a-z-]+)'/g)].map(([, id]) => id!);
     expect(thrown.length).toBeGreaterThan(6);
     expect(Object.keys(strings.errors).toSorted()).toEqual([...new Set(thrown)].toSorted());
     for (const id of Object.keys(strings.errors))

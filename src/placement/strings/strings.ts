@@ -11,9 +11,13 @@ export function stepText({ id }: Scheme, { step, with: params }: LookupStep, lan
   return (steps[`${id} ${step}`] ?? steps[step])!(params);
 }
 
-/** The error as a one-line message. */
+/** The error as a one-line message, which starts with its `source` and `line` if it has them. */
 export function errorText({ id, params }: PlacementError, language: Language): string {
-  return placementStrings[language].errors[id]!(params).replace(/\s+/g, ' ');
+  const { errors, onLine } = placementStrings[language];
+  const { source, line } = params;
+  const problem = errors[id]!(params).replace(/\s+/g, ' ');
+  const text = typeof line === 'number' ? onLine(line, problem) : problem;
+  return source ? `${String(source)}: ${text}` : text;
 }
 
 /** The assumptions of an answer in one line, or null if it has none. */

@@ -1,4 +1,5 @@
 /** The keys that the user has typed or pasted, which are kept while other keys are on screen. */
+import { readKeyList, writeKey } from '#placement/key-list.ts';
 import type { KeyPlan } from '#placement/lab/keys.ts';
 import { PLAN_LIMITS } from '#placement/lab/plan.ts';
 import { changePlan, placement, type OwnKeys, type PlacementState } from './placement-store.ts';
@@ -13,17 +14,12 @@ export function ownKeysIn(keys: KeyPlan): readonly string[] | null {
 /** The own keys on screen, or else the last ones. */
 export function latestOwnKeys({ plan, ownKeys }: Pick<PlacementState, 'plan' | 'ownKeys'>): OwnKeys | null {
   const keys = ownKeysIn(plan.keys);
-  return keys === null || keys === ownKeys?.keys ? ownKeys : { keys, text: keys.join('\n') };
-}
-
-/** A blank line is not a key. */
-export function splitKeys(text: string): readonly string[] {
-  return text.split('\n').filter((line) => line.trim() !== '');
+  return keys === null || keys === ownKeys?.keys ? ownKeys : { keys, text: keys.map(writeKey).join('\n') };
 }
 
 /** While the text has no key, the plan keeps the previous ones. */
 export function enterKeys(text: string): void {
-  const typed = splitKeys(text).slice(0, PLAN_LIMITS.keys);
+  const typed = readKeyList(text).slice(0, PLAN_LIMITS.keys);
   const keys = typed.length > 0 ? typed : (latestOwnKeys(placement.getState())?.keys ?? FIRST_KEYS);
   placement.setState({ ownKeys: { keys, text } });
   changePlan({ keys: { kind: 'pasted', keys } });

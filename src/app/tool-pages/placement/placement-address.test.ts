@@ -80,11 +80,17 @@ test('typed keys come back after other keys, and a blank line is not a key', () 
   keepOwnKeys();
   openPlan(EXERCISE_PLAN);
   showOwnKeys();
-  expect([keysOnScreen(), keyBox()]).toEqual([['a', ' b'], 'a\n \n b']);
+  expect([keysOnScreen(), keyBox()]).toEqual([['a', 'b'], 'a\n \n b']);
 });
 
 test('the key box shows the keys of a link that is opened over typed ones', () => {
   enterKeys('typed');
   openPlan({ ...OPENING_PLAN, keys: { kind: 'pasted', keys: ['x', 'y'] } });
   expect(keyBox()).toBe('x\ny');
+});
+
+test('the keys of a link stay as they are when another is typed', () => {
+  openPlan({ ...OPENING_PLAN, keys: { kind: 'pasted', keys: [' x', 'x', 'a, b'] } });
+  enterKeys(`${keyBox()}\nc`);
+  expect(keysOnScreen()).toEqual([' x', 'x', 'a, b', 'c']);
 });

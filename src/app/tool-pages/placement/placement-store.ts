@@ -15,7 +15,7 @@ import {
   type Plan,
 } from '#placement/lab/plan.ts';
 import type { Answer } from '#placement/lab/stats.ts';
-import { member, type PlacementError } from '#placement/placement.ts';
+import type { Member, PlacementError } from '#placement/placement.ts';
 import { OPENING_PLAN } from './examples.ts';
 
 export type ExerciseTexts = Readonly<Record<'size' | 'servers' | 'keys', string>>;
@@ -131,14 +131,20 @@ export function applyChanges(...changes: readonly Change[]): boolean {
   return true;
 }
 
-/** Adds a server, by default with the next unused name. If all others have a rack, it joins the smallest one. */
-export function addServer(name?: string): boolean {
+/** Adds the servers, or else one with the next unused name. If all others have a rack, each joins the smallest one. */
+export function addServers(named: readonly Member[]): boolean {
   const { plan, at } = placement.getState();
-  const members = membersAfter(plan, at);
-  const id = name ?? newMembers(rosterOf({ ...plan, changes: plan.changes.slice(0, at) }), 1)[0]!.id;
-  const sizes = members.map((one) => members.filter(({ rack, zone }) => rack === one.rack && zone === one.zone).length);
-  const neighbour = members.every(({ rack }) => rack !== '') ? members[sizes.indexOf(Math.min(...sizes))] : undefined;
-  return applyChanges({ type: 'add', member: member(id, neighbour && { rack: neighbour.rack, zone: neighbour.zone }) });
+  const members = [...membersAfter(plan, at)];
+  const joining = named.length > 0 ? named : newMembers(rosterOf({ ...plan, changes: plan.changes.slice(0, at) }), 1);
+  for (const server of joining) members.push({ ...server, ...findSmallestRack(members) });
+  return applyChanges(...members.slice(-joining.length).map((member) => ({ type: 'add', member }) as const));
+}
+
+function findSmallestRack(members: readonly Member[]): Pick<Member, 'rack' | 'zone'> | null {
+  if (members.length === 0 || members.some(({ rack }) => rack === '')) return null;
+  const racks = [...Map.groupBy(members, ({ rack, zone }) => JSON.stringify([rack, zone])).values()];
+  const { rack, zone } = racks.toSorted((a, b) => a.length - b.length)[0]![0]!;
+  return { rack, zone };
 }
 
 /** Clears the plan's changes and starts again with these members. */

@@ -10,15 +10,14 @@ import {
   shareOfCopiesMoved,
   type Copies,
 } from '#placement/copies.ts';
-import { modMoved } from '#placement/closed-forms.ts';
 import { built } from '#placement/build.ts';
 import { disruptionOf, movedKeys, type Assigned } from '#placement/measures.ts';
+import { measureModuloMoves } from '#placement/modulo-moves.ts';
 import type { Placement } from '#placement/placement.ts';
 import { assumptionsText } from '#placement/strings/strings.ts';
 import { wholeNumber } from '#cli/arguments.ts';
 import { BadInput, defineCommand, EXIT, table, writeJson } from '#cli/command.ts';
 import { readNodeLists } from './node-lists.ts';
-import { memberLists } from './nodes.ts';
 import { printableKey } from './place.ts';
 import {
   withFailures,
@@ -79,7 +78,7 @@ export const move = defineCommand({
       ['--to', flags.to ?? flags.from],
     ] as const;
     const exercise = readExercise(context, scheme, flags, given);
-    const lists = exercise?.lists ?? memberLists(readNodeLists(context, given, flags.keys));
+    const lists = exercise?.lists ?? readNodeLists(context, given, flags.keys);
     const known = lists.flat().map(({ id }) => id);
     const [before, after] = lists.map((members) => withFailureDomains(members, flags, known)) as [
       Assigned['members'],
@@ -116,7 +115,6 @@ function documentOf(
   const { moved, share, least, fromSurvivors, pairs } = disruptionOf(before.homes, after.homes);
   guardKeys(moved, 2);
   const name = ({ members, owners }: Assigned, key: number): string | null => members[owners[key]!]?.id ?? null;
-  const ups = [before, after].map(({ members }) => members.filter(({ up }) => up).length) as [number, number];
   return {
     scheme: is.scheme.id,
     assumes: assumptionsText(listAssumptions(is, replicas ?? 1, was), LANGUAGE),
@@ -126,7 +124,7 @@ function documentOf(
     moved,
     share,
     least,
-    modulo: ups.includes(0) ? 1 : modMoved(...ups),
+    modulo: measureModuloMoves(keys, [was.members, is.members], { scheme: is.scheme.id, settings: is.settings }),
     fromSurvivors,
     pairs,
     keys: Object.fromEntries(
@@ -169,9 +167,11 @@ function report(
   const shown = replicas
     ? Object.entries(replicas).map(([key, [from, to]]) => [key, [from.join(' '), to.join(' ') || null]] as const)
     : Object.entries(keys);
+  // mod is its own baseline, unless it skips a node that is down.
+  const baseline = scheme === 'mod' && modulo === share ? null : modulo;
   const answer = exercise
     ? strings.move.owners(moved, count)
-    : strings.move.answer(scheme, moved, count, share, least, modulo, fromSurvivors);
+    : strings.move.answer(scheme, moved, count, share, least, baseline, fromSurvivors);
   return [
     exercise ? `${exercise.reading}\n` : '',
     table(shown.slice(0, SHOWN).map(([key, [from, to]]) => [printableKey(key), strings.move.step(from, to)])),

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import type { MoveDocument, PlaceDocument } from '#cli/documents.ts';
+import { place as placeKeys } from '#library/index.ts';
 import { commandLine } from '#testing/command-line/command-line.ts';
 
 const FILES = {
@@ -7,6 +8,9 @@ const FILES = {
   hosts: '# cache\r\na\r\n\r\n b:2 \r\n',
   'more.csv': 'c,d\n',
   'none.txt': '\n',
+  'pool.yml': 'cache:\n  - 192.0.2.1:11211\n  - 192.0.2.2:11211\n',
+  'ketama.servers': '192.0.2.1:11211\t300\n192.0.2.2:11211\t100\n',
+  'pools.yml': 'cache:\n  - a\nweb:\n  - b\n',
   '-': 'a\nb\n',
 };
 
@@ -30,12 +34,22 @@ test.each([
   expect([Object.keys((JSON.parse(out) as PlaceDocument).loads), err]).toEqual([names, '']);
 });
 
-test('a weight keeps a name with spaces whole', async () => {
-  expect(JSON.parse((await place('my node=1')).out)).toHaveProperty('loads', { 'my node': 3 });
+test('quotes keep a name with spaces whole', async () => {
+  expect(JSON.parse((await place('"my node"')).out)).toHaveProperty('loads', { 'my node': 3 });
 });
 
-test('a file gives the same answer as its list', async () => {
-  expect(await place('hosts')).toEqual(await place('a,b:2'));
+test.each([
+  ['hosts', 'a,b:2'],
+  ['pool.yml', '192.0.2.1:11211,192.0.2.2:11211'],
+  ['ketama.servers', '192.0.2.1:11211=300,192.0.2.2:11211=100'],
+] as const)('the file %s gives the same answer as %s, also in the library', async (file, list) => {
+  const typed = await place(list);
+  expect([await place(file), typed.code]).toEqual([typed, 0]);
+  expect(placeKeys('ring', { nodes: FILES[file], keys: FILES.keys })).toEqual(JSON.parse(typed.out));
+});
+
+test('the library takes the strings of an array as they are', () => {
+  expect(placeKeys('ring', { nodes: ['b:2'], keys: [' a', ''] }).owners).toEqual({ ' a': 'b:2', '': 'b:2' });
 });
 
 test.each([
@@ -51,6 +65,7 @@ test.each([
 test.each([
   ['nodes.txt', '--nodes: there is no file nodes.txt; for a node with this name, write nodes.txt=1'],
   ['none.txt', 'the file lists no nodes'],
+  ['pools.yml', "--nodes: pools.yml: line 3: 'web:' starts a second list"],
   ['0', '--nodes'],
   ['10001', '10000'],
 ])('--nodes %s is refused', async (nodes, message) => {

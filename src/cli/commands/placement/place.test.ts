@@ -60,9 +60,9 @@ describe('place', () => {
     },
   );
 
-  test('keys are taken literally, including prototype names, digits, spaces, empty lines and a lone carriage return', async () => {
+  test('keys may be prototype names, digits or quoted, and may contain a lone carriage return', async () => {
     const { code, out, err } = await commandLine('place jump --nodes __proto__,toString --keys k --replicas 1 --json', {
-      files: { k: '__proto__\ntoString\n7\n a \n\nb\rc\n7\n' },
+      files: { k: '__proto__\ntoString\n7\n" a "\n""\n\nb\rc\n7\n' },
     });
     expect([code, err]).toEqual([0, '']);
     const { owners, loads } = JSON.parse(out) as PlaceDocument;
@@ -83,10 +83,10 @@ describe('place', () => {
     },
   );
 
-  test('keys can come from stdin, lack a final newline, be absent or be empty', async () => {
+  test('keys can come from stdin, lack a final newline, or be absent', async () => {
     expect(Object.keys((await placed('mod --nodes a --keys -')).owners)).toEqual(['x', 'y']);
     expect((await placed('mod --nodes a --keys none.txt')).owners).toEqual({});
-    expect((await placed('redis --nodes a --keys k', { k: '\n' })).owners).toEqual({ '': 'a' });
+    expect((await placed('redis --nodes a --keys k', { k: '\n' })).owners).toEqual({});
   });
 
   test('a repeated key belongs to its first node, even if bounded loads send the repeat elsewhere', async () => {
@@ -153,7 +153,9 @@ describe('place', () => {
   });
 
   test('the text report lists the keys, the nodes and the measures', async () => {
-    const { out } = await call('place mod --nodes a,b --keys k --hash crc32 --replicas 2', { k: 'alpha\nbeta\n a\n' });
+    const { out } = await call('place mod --nodes a,b --keys k --hash crc32 --replicas 2', {
+      k: 'alpha\nbeta\n" a"\n',
+    });
     expect(out).toBe(
       [
         'Hash mod N: A key goes to server number hash(key) mod N. (hash=crc32, bits=all)',
@@ -185,7 +187,12 @@ describe('move', () => {
     const failed = await documentOf<MoveDocument>('move kafka --from a,b --down b --replicas 2 --keys keys.txt');
     const given = await documentOf<MoveDocument>('move ring --ring-size 8 --from 0 --to 0,4 --keys 3 --replicas 2');
     expect(Object.keys({ ...failed, ...given }).toSorted()).toEqual(Object.keys(cli.help.moveFields).toSorted());
-    expect(document).toMatchObject({ scheme: 'jump', least: 0.25, modulo: 0.75, fromSurvivors: document.moved });
+    expect(document).toMatchObject({
+      scheme: 'jump',
+      least: 0.25,
+      modulo: expect.closeTo(0.75, 1),
+      fromSurvivors: document.moved,
+    });
     expect(Object.keys(document.keys)).toHaveLength(document.moved);
     expect(new Set(Object.values(document.keys).map(([, to]) => to))).toEqual(new Set(['d']));
     expect(document.pairs.reduce((sum, { keys }) => sum + keys, 0)).toBe(document.moved);
@@ -198,6 +205,14 @@ describe('move', () => {
     expect([left.fromSurvivors, failed]).toEqual([0, left]);
     const heavier = await documentOf<MoveDocument>('move rendezvous --from a:1,b --to a:3,b --keys k', KEYS);
     expect(heavier).toMatchObject({ least: 0.25, modulo: 0, pairs: [{ from: 'b', to: 'a' }] });
+  });
+
+  test.each(['a,b,c,d', 'a,c', 'a,b,d'])('hash %% n is measured on the same keys, from a,b,c to %s', async (to) => {
+    const files = { k: 'abcdefghijkl'.split('').join('\n') };
+    const mod = await documentOf<MoveDocument>(`move mod --from a,b,c --to ${to} --keys k`, files);
+    const ring = await documentOf<MoveDocument>(`move ring --from a,b,c --to ${to} --keys k`, files);
+    expect(mod.moved).toBeGreaterThan(0);
+    expect([mod.modulo, ring.modulo]).toEqual([mod.moved / 12, mod.moved / 12]);
   });
 
   test('stateful schemes start from the previous placement', async () => {
@@ -213,10 +228,10 @@ describe('move', () => {
   test('the text report lists the keys, the pairs of nodes and a summary', async () => {
     const { out } = await call('move seed-md5 --from a,b --to a,b,c --keys keys.txt');
     expect(out).toMatch(
-      /^(?:\w+ +[ab] -> [abc]\n)+\n(?:[ab] -> [abc] {2}\d\n)+\nseed-md5 moves \d of 3 keys, [\d.]+%; the minimum for a load proportional to weight is 33\.33%, and hash % n would move 66\.67%; \d moved away from a node that is still in service\n$/,
+      /^(?:\w+ +[ab] -> [abc]\n)+\n(?:[ab] -> [abc] {2}\d\n)+\nseed-md5 moves \d of 3 keys, [\d.]+%; the minimum for a load proportional to weight is 33\.33%, and hash % n over the running nodes would move [\d.]+%; \d moved away from a node that is still in service\n$/,
     );
     expect((await call('move mod --from a --to a --keys -')).out).toBe(
-      'mod moves 0 of 2 keys, 0%; the minimum for a load proportional to weight is 0%, and hash % n would move 0%; 0 moved away from a node that is still in service\n',
+      'mod moves 0 of 2 keys, 0%; the minimum for a load proportional to weight is 0%; 0 moved away from a node that is still in service\n',
     );
   });
 });

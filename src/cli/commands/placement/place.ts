@@ -9,7 +9,6 @@ import { wholeNumber } from '#cli/arguments.ts';
 import { BadInput, defineCommand, EXIT, table, writeJson } from '#cli/command.ts';
 import type { PlaceDocument, Points } from '#cli/documents.ts';
 import { readNodeLists } from './node-lists.ts';
-import { memberLists } from './nodes.ts';
 import {
   withFailures,
   ignoredInPlacing,
@@ -69,7 +68,7 @@ export const place = defineCommand({
     const settings = settingsOf(scheme, flags);
     const given = [['--nodes', flags.nodes]] as const;
     const exercise = readExercise(context, scheme, flags, given);
-    const listed = (exercise?.lists ?? memberLists(readNodeLists(context, given, flags.keys)))[0]!;
+    const listed = (exercise?.lists ?? readNodeLists(context, given, flags.keys))[0]!;
     const members = withFailures(
       withFailureDomains(
         listed,

@@ -2,13 +2,14 @@
 import { matchName } from '#base/names.ts';
 import type { IgnoreRule } from '#cli/ignored-flags.ts';
 import { schemeOf as schemeNamed, settingsOf as allSettings } from '#library/place.ts';
+import { readKeyList } from '#placement/key-list.ts';
 import type { Member, Scheme, Settings } from '#placement/placement.ts';
 import { SCHEMES } from '#placement/schemes/schemes.ts';
 import { settingsIn } from '#cli/arguments.ts';
 import { BadInput, type Context } from '#cli/command.ts';
 import { SET_FLAG, type FlagTable, type FlagValues } from '#cli/flags.ts';
 import { textOf } from '#cli/input.ts';
-import { domains, namesOf } from './nodes.ts';
+import { domains, namesOf } from './known-nodes.ts';
 import { cli } from '#cli/strings/strings.ts';
 
 const { wrong } = cli.place;
@@ -18,7 +19,8 @@ export const PLACING_FLAGS = {
   keys: {
     value: 'FILE|-',
     usage: 'required',
-    about: 'a file with one key per line, or - for stdin; spaces and empty lines are taken literally',
+    about:
+      'a file with one key per line, or - for stdin; empty lines and the spaces around a key are ignored (see: help nodes)',
   },
   'ring-size': {
     value: 'N',
@@ -88,15 +90,10 @@ export function ignoredInPlacing(
   ];
 }
 
-/** Warns about weights or replicas that the scheme ignores, and about likely mistakes such as the names `a;b`, `5` or `b:50%`. */
+/** Warns about weights or replicas that the scheme ignores. */
 export function warnAbout(context: Context, scheme: Scheme, members: readonly Member[], replicas: number | null): void {
   if (!scheme.weights && members.some(({ weight }) => weight !== 1)) context.warn(cli.place.noWeights(scheme.id));
   if (scheme.singleCopy && (replicas ?? 1) > 1) context.warn(cli.place.noReplicas(scheme.id));
-  const names = [...new Set(members.map(({ id }) => id))];
-  // All-numeric lists are fine, but a lone number among other names probably comes from a decimal comma.
-  const isNumber = (name: string): boolean => /^\d+$/.test(name);
-  const odd = names.filter((name) => /[;%\s]/.test(name) || (isNumber(name) && !names.every(isNumber)));
-  if (odd.length > 0) context.warn(cli.place.oddNames(odd));
 }
 
 /** Numbers for both nodes and keys are probably the positions of an exercise. */
@@ -114,11 +111,7 @@ export function warnOfHashedPositions(
   if (scheme.id === 'ring' && mayBePositions && areNumbers(keys)) context.warn(cli.place.hashedPositions);
 }
 
-/** Every line is a key, including spaces and empty lines. The final line break does not start another key. */
 export function keysOf(context: Context, { keys }: PlacingFlags): readonly string[] {
   if (keys === undefined) throw new BadInput(cli.wrong.missing('--keys'));
-  const text = textOf(context, keys);
-  // A lone carriage return is part of a key, unless the file has no other line breaks.
-  const lines = text.split(text.includes('\n') ? /\r?\n|\r$/ : '\r');
-  return lines.at(-1) === '' ? lines.slice(0, -1) : lines;
+  return readKeyList(textOf(context, keys));
 }

@@ -123,10 +123,30 @@ export const table = translate<typeof placementStrings>('placement', {
     oneServer: '所有位置都属于同一个节点；要表示不同的节点，请只写数字',
     numberedNames: '每个带编号的名称都是独立的节点；要表示虚拟节点，请重复同一名称，例如 A=10, A=35',
   },
+  onLine: (line, error) => `第 ${line} 行：${error}`,
   errors: {
     'no-members': () => '没有可以存放键的节点',
     'taken-name': ({ member }) => zh`有两个节点都叫“${member}”`,
     'no-weight': ({ member, weight }) => zh`“${member}”的权重必须是大于 0 的数，不能是 ${weight}`,
+    'not-a-node': ({ text }) =>
+      zh`无法把“${text}”识别为节点，请写成“名称”或“名称=权重”，节点之间用逗号或换行分隔，含空格的名称要加英文双引号`,
+    'invalid-node': ({ text }) => zh`“${text}”不是有效的节点，请写成“名称”或“名称=权重”，权重必须大于 0`,
+    'second-list': ({ text }) => zh`“${text}”是第二个列表的开头，请只保留一个列表，或删除这个标题`,
+    'outside-the-list': ({ text }) =>
+      zh`“${text}”不像其他行那样带有列表符号，如果它是节点，请补上符号，否则请删除这一行`,
+    'other-columns': ({ text }) => zh`“${text}”像是表头，请删除它，或让表格只包含“名称”“端口”和“权重”这几列`,
+    'misplaced-heading': ({ text }) =>
+      zh`“${text}”像是表头，请只在节点上方保留一行表头，如果它是节点名称，请写成 ${text}=1`,
+    'total-row': ({ text }) => zh`“${text}”像是合计，请删除这一行`,
+    'unlike-the-heading': ({ text }) => zh`“${text}”与表头不符，请填写每一列，并把数字写成 300 或 1.5 的形式`,
+    'number-among-names': ({ text }) =>
+      zh`“${text}”是夹在名称中的数字，权重请写成 a=1.5 的形式，如果它是节点名称，请写成 ${text}=1`,
+    'port-or-weight': ({ name, number }) =>
+      zh`${number} 可能是端口，也可能是权重，端口请写成 ${name}:${number}，权重请写成 ${name}=${number}`,
+    'ports-and-weights': ({ port, text, name, number }) =>
+      zh`“${port}”像是带端口，而“${text}”像是带权重，权重请写成 ${name}=${number}，如果这个数字也是端口，请写成 ${text}=1`,
+    'address-or-weight': ({ text, name, number }) =>
+      zh`“${text}”可能是 IPv6 地址，也可能带有权重，请写成 ${text}=1 或 ${name}=${number}`,
     'no-ring-size': ({ text }) => zh`“${text}”不是有效的环大小，请输入不超过 2^48 的正整数，例如 64 或 2^6`,
     'no-entries': () => '列表是空的，请输入位置，例如 0、16，或 A=0、B=16',
     'too-many-entries': ({ most, length }) =>

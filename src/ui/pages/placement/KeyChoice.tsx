@@ -2,8 +2,9 @@
 import { useId, useMemo } from 'react';
 import { useStore } from 'zustand';
 import { EXERCISE_PLAN } from '#app/tool-pages/placement/examples.ts';
-import { enterKeys, keepOwnKeys, latestOwnKeys, showOwnKeys, splitKeys } from '#app/tool-pages/placement/own-keys.ts';
+import { enterKeys, keepOwnKeys, latestOwnKeys, showOwnKeys } from '#app/tool-pages/placement/own-keys.ts';
 import { changePlan, openPlan, placement } from '#app/tool-pages/placement/placement-store.ts';
+import { readKeyList } from '#placement/key-list.ts';
 import { givenRingOf, type KeyPlan } from '#placement/lab/keys.ts';
 import { PLAN_LIMITS } from '#placement/lab/plan.ts';
 import { useRefusedInput } from '#ui/shared/dialog/refused-input.ts';
@@ -113,7 +114,7 @@ function Pasted() {
   const plan = useStore(placement, (state) => state.plan);
   const ownKeys = useStore(placement, (state) => state.ownKeys);
   const text = useMemo(() => latestOwnKeys({ plan, ownKeys })?.text ?? '', [plan, ownKeys]);
-  const count = useMemo(() => splitKeys(text).length, [text]);
+  const count = useMemo(() => readKeyList(text).length, [text]);
   const hint = useId();
   useRefusedInput(count === 0 ? 'empty' : null);
   return (

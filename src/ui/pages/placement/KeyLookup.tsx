@@ -1,7 +1,9 @@
 /** Shows how each scheme on screen looks up one key: every step, the owner and the replicas. */
 import { X } from 'lucide-react';
+import { useState } from 'react';
 import { useStore } from 'zustand';
 import { followKey, placement } from '#app/tool-pages/placement/placement-store.ts';
+import { readKey, writeKey } from '#placement/key-list.ts';
 import { rosterOf } from '#placement/lab/plan.ts';
 import type { Followed } from '#placement/lab/stats.ts';
 import { schemeNamed } from '#placement/schemes/schemes.ts';
@@ -18,6 +20,12 @@ export function KeyLookup({ results }: ResultsProps) {
   const strings = useStrings(placementViewStrings).follow;
   const { follow, answer } = useStore(placement);
   const exercise = results[0]?.stats.exercise;
+  // The field keeps the spaces that are typed around a key, although they are not part of it.
+  const [typed, setTyped] = useState('');
+  const type = (text: string): void => {
+    setTyped(text);
+    followKey(readKey(text));
+  };
   return (
     <>
       <div className={styles.line}>
@@ -26,14 +34,14 @@ export function KeyLookup({ results }: ResultsProps) {
           className={controls.field}
           aria-label={strings.label}
           placeholder={exercise?.keys[0]!.name ?? strings.hint}
-          value={follow ?? ''}
+          value={readKey(typed) === (follow ?? '') ? typed : follow ? writeKey(follow) : ''}
           maxLength={200}
           spellCheck={false}
           autoCapitalize="off"
-          onChange={({ target }) => followKey(target.value)}
+          onChange={({ target }) => type(target.value)}
         />
         {follow !== null && (
-          <IconButton label={strings.stop} onClick={() => followKey('')}>
+          <IconButton label={strings.stop} onClick={() => type('')}>
             <X size={15} aria-hidden />
           </IconButton>
         )}

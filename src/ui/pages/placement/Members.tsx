@@ -3,15 +3,17 @@ import { Plus } from 'lucide-react';
 import { useEffect, useMemo, useRef, type KeyboardEvent } from 'react';
 import { useStore } from 'zustand';
 import { placement, select } from '#app/tool-pages/placement/placement-store.ts';
+import { readJoiningServers } from '#app/tool-pages/placement/typed-servers.ts';
 import { givenRingOf } from '#placement/lab/keys.ts';
-import { membersAfter, PLAN_LIMITS, rosterOf } from '#placement/lab/plan.ts';
+import { membersAfter, rosterOf } from '#placement/lab/plan.ts';
 import type { Member } from '#placement/placement.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { RowList, type RowListHandle } from '#ui/shared/page/RowList.tsx';
-import { useStrings } from '#ui/shared/use-lab.ts';
+import { useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import { memberColour } from '#ui/shared/theme/placement-colours.ts';
 import { usePhone } from '#ui/shared/tool/Panel.tsx';
 import { SelectedServer } from './SelectedServer.tsx';
+import { explainServersProblem } from './servers-problem.ts';
 import { StartOverForm } from './StartOverForm.tsx';
 import styles from './placement.module.css';
 import { placementViewStrings } from './strings/en.ts';
@@ -20,7 +22,7 @@ const ROW_PX = { wide: 30, phone: 44 } as const;
 /** Half a row shows that the list goes on. */
 const ROWS = 7.5;
 
-/** The name of the next server, which the toolbar's button also uses. */
+/** The names of the next servers, which the toolbar's button also uses. */
 interface NewServerProps {
   readonly name: string;
   readonly onName: (name: string) => void;
@@ -130,9 +132,9 @@ function Row({
 function NamedServerForm({ name, onName, onAdd }: NewServerProps) {
   const { members: strings } = useStrings(placementViewStrings);
   const { plan, at } = useStore(placement);
-  const wanted = name.trim();
-  const isTaken = membersAfter(plan, at).some(({ id }) => id === wanted);
-  const free = wanted !== '' && !isTaken;
+  const language = useLabState((state) => state.language);
+  const { servers, problem } = readJoiningServers(name, plan, at);
+  const free = servers.length > 0 && problem === null;
   return (
     <>
       <h3>{strings.add}</h3>
@@ -148,7 +150,7 @@ function NamedServerForm({ name, onName, onAdd }: NewServerProps) {
           className={controls.field}
           aria-label={strings.nameHint}
           placeholder={strings.nameHint}
-          maxLength={PLAN_LIMITS.name}
+          aria-invalid={problem !== null}
           value={name}
           onChange={({ target }) => onName(target.value)}
         />
@@ -162,9 +164,9 @@ function NamedServerForm({ name, onName, onAdd }: NewServerProps) {
           <Plus size={14} aria-hidden />
         </button>
       </form>
-      {isTaken && (
+      {problem !== null && (
         <p className={styles.soft} role="alert">
-          {strings.taken}
+          {explainServersProblem(problem, language)}
         </p>
       )}
     </>

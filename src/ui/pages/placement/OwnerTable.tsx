@@ -2,6 +2,7 @@
 import { useMemo } from 'react';
 import { useStore } from 'zustand';
 import { placement } from '#app/tool-pages/placement/placement-store.ts';
+import { writeKey } from '#placement/key-list.ts';
 import { useStrings } from '#ui/shared/use-lab.ts';
 import styles from './charts.module.css';
 import { listKeyOwners } from './key-owners.ts';
@@ -38,7 +39,7 @@ export function OwnerTable({ results }: ResultsProps) {
         <tbody>
           {keys.slice(0, MAX_ROWS).map(({ name, owners }) => (
             <tr key={name}>
-              <th scope="row">{name}</th>
+              <th scope="row">{writeKey(name)}</th>
               {owners.map(({ before, now }, column) => (
                 <td key={column}>{before === null ? now : <b>{`${before} → ${now}`}</b>}</td>
               ))}

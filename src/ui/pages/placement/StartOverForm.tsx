@@ -2,14 +2,15 @@
 import { useId } from 'react';
 import { useStore } from 'zustand';
 import { placement, restartWith } from '#app/tool-pages/placement/placement-store.ts';
-import { readServerNames } from '#app/tool-pages/placement/server-names.ts';
+import { readTypedServers } from '#app/tool-pages/placement/typed-servers.ts';
 import { membersAfter, newMembers, PLAN_LIMITS } from '#placement/lab/plan.ts';
 import { NumberInput } from '#ui/shared/dialog/NumberInput.tsx';
 import page from '#ui/shared/page/page.module.css';
 import controls from '#ui/shared/theme/controls.module.css';
 import { useKeptState } from '#ui/shared/use-kept-state.ts';
-import { useStrings } from '#ui/shared/use-lab.ts';
+import { useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import styles from './placement.module.css';
+import { explainServersProblem } from './servers-problem.ts';
 import { placementViewStrings } from './strings/en.ts';
 
 const MAX_RACKS = 20;
@@ -24,8 +25,9 @@ export function StartOverForm() {
   const [racks, setRacks] = useKeptState('racks', 0);
   const [list, setList] = useKeptState('server names', '');
   const hint = useId();
-  const { names, problem } = readServerNames(list);
-  const count = names.length || typedCount;
+  const language = useLabState((state) => state.language);
+  const { servers, problem } = readTypedServers(list);
+  const count = servers.length || typedCount;
   const fits = problem === null && isWithin(count, 1, PLAN_LIMITS.members) && isWithin(racks, 0, MAX_RACKS);
   return (
     <>
@@ -34,15 +36,17 @@ export function StartOverForm() {
         onSubmit={(event) => {
           event.preventDefault();
           if (!fits) return;
-          restartWith(newMembers([], count, racks).map((one, index) => ({ ...one, id: names[index] ?? one.id })));
+          restartWith(
+            newMembers([], count, racks).map((one, index) => ({ ...(servers[index] ?? one), rack: one.rack })),
+          );
           setCount(null);
         }}
       >
         <div className={styles.line}>
           <label className={page.field}>
             {strings.names}
-            <input
-              type="text"
+            <textarea
+              rows={2}
               className={controls.field}
               placeholder={strings.exampleNames}
               spellCheck={false}
@@ -57,7 +61,7 @@ export function StartOverForm() {
         <div className={styles.line}>
           <label className={page.field}>
             {strings.count}
-            {names.length > 0 ? (
+            {servers.length > 0 ? (
               <input className={controls.field} value={count} disabled />
             ) : (
               <NumberInput value={count} onChange={setCount} min={1} max={PLAN_LIMITS.members} />
@@ -73,11 +77,7 @@ export function StartOverForm() {
         </div>
       </form>
       <p id={hint} className={styles.soft} aria-live="polite">
-        {problem === null
-          ? strings.manyHint
-          : problem.kind === 'tooMany'
-            ? strings.tooMany(PLAN_LIMITS.members)
-            : strings[problem.kind](problem.name, PLAN_LIMITS.name)}
+        {problem === null ? strings.manyHint : explainServersProblem(problem, language)}
       </p>
     </>
   );

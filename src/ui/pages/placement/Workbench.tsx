@@ -4,7 +4,7 @@ import { useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import { appStrings } from '#app/strings/en.ts';
 import {
-  addServer,
+  addServers,
   askForServer,
   currentDraft,
   goToChange,
@@ -13,6 +13,7 @@ import {
   placement,
   restartWith,
 } from '#app/tool-pages/placement/placement-store.ts';
+import { readJoiningServers } from '#app/tool-pages/placement/typed-servers.ts';
 import { givenRingOf } from '#placement/lab/keys.ts';
 import { membersAfter, PLAN_LIMITS } from '#placement/lab/plan.ts';
 import { errorText } from '#placement/strings/strings.ts';
@@ -69,10 +70,10 @@ function Parts({ title, refusal }: { readonly title: string; readonly refusal: s
   const notice = plan.keys === standInKeys ? strings.keys.missing : isFull ? strings.history.full : null;
   const [name, setName] = useKeptState('server name', '');
   const add = (): void => {
-    const wanted = name.trim();
-    // The drawer says that the name is taken.
-    if (membersAfter(plan, at).some(({ id }) => id === wanted)) openPanel('servers');
-    else if (addServer(wanted || undefined)) setName('');
+    const typed = readJoiningServers(name, plan, at);
+    // The drawer says what is wrong.
+    if (typed.problem !== null) openPanel('servers');
+    else if (addServers(typed.servers)) setName('');
   };
   const allSettings = (
     <>

@@ -1,11 +1,11 @@
-/** Tests the parsing of names, ports and weights in `--nodes`. */
 import { expect, test } from 'vitest';
-import { splitList } from '#cli/arguments.ts';
-import { memberLists } from './nodes.ts';
 import { cli } from '#cli/strings/strings.ts';
+import { asBadInput } from '#library/place.ts';
+import { splitNodeList } from './node-list.ts';
+import { readMembers } from './nodes.ts';
 
 const read = (...lists: readonly string[]): readonly string[] =>
-  memberLists(lists.map((text) => ['--nodes', splitList(text)]))
+  asBadInput(() => readMembers(lists.map((text) => splitNodeList(text))))
     .flat()
     .map(({ id, weight }) => `${id} ${weight}`);
 
