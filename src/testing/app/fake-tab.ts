@@ -43,9 +43,11 @@ export class FakeBrowser {
     vi.stubGlobal('localStorage', this.localStorage);
   }
 
-  /** `address` is relative to the site, such as `#/raft/new-leader`. */
-  openTab(address = ''): Promise<FakeTab> {
-    return new FakeTab(this, [{ url: SITE + address, state: null }], 0).load();
+  /** `address` is relative to the site, such as `#/raft/new-leader`. `prepare` is called before the page loads. */
+  openTab(address = '', prepare?: (tab: FakeTab) => void): Promise<FakeTab> {
+    const tab = new FakeTab(this, [{ url: SITE + address, state: null }], 0);
+    prepare?.(tab);
+    return tab.load();
   }
 
   /** Closes all tabs and restores the globals. */

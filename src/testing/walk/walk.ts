@@ -1,14 +1,20 @@
 /**
- * A seeded walk over ordinary actions in the core subjects. It checks the places where one run or mode gives way to
- * another: Undo, a link, a reload and a tab must each bring back the screen that the user saw.
+ * A seeded walk over ordinary actions in the core subjects, in a fake browser. `model.ts` remembers what the user has seen,
+ * and each check is named after the invariant that it tests. They are listed in `src/testing/README.md`.
  */
-import { startIntroduction } from '#app/learn/open/introduction.ts';
 import { Rng } from '#base/rng.ts';
 import { plugins } from '#protocols/index.ts';
-import { stubFrames } from '#testing/app/frames.ts';
-import { ACTIONS, CORE_SUBJECTS, type ActionName } from './actions.ts';
-import { readView } from './view.ts';
-import { openLab, Walker, type Counts } from './walker.ts';
+import { FakeBrowser } from '#testing/app/fake-tab.ts';
+import { CLICKS, CORE_SUBJECTS, MOVES, OPTIONS } from './actions.ts';
+import { BROWSING } from './browsing.ts';
+import { EDITS, UNDOING } from './edits.ts';
+import { checkRecordings } from './recordings.ts';
+import { compareSnapshots, HANDOUT, RUNS, type Snapshot } from './snapshot.ts';
+import { Walker, type Action, type Counts } from './walker.ts';
+
+const ACTIONS = { ...MOVES, ...CLICKS, ...EDITS, ...UNDOING, ...BROWSING } satisfies Record<string, Action>;
+
+export type ActionName = keyof typeof ACTIONS;
 
 type Step = readonly [action: ActionName, option: number];
 
@@ -23,8 +29,9 @@ interface Failure extends Walk {
   readonly error: Error;
 }
 
-const STEPS_PER_WALK = 30;
-const OPTIONS = 60;
+const STEPS_PER_WALK = 40;
+/** The time between two actions. The address may need longer to follow. */
+const PAUSE_MS = 150;
 /** Any other action has a weight of 1. */
 const WEIGHTS: Partial<Record<ActionName, number>> = {
   next: 8,
@@ -41,7 +48,21 @@ const WEIGHTS: Partial<Record<ActionName, number>> = {
   lose: 3,
   isolate: 2,
   task: 2,
+  reload: 5,
+  remark: 5,
+  editStep: 4,
+  undoRedo: 2,
+  size: 2,
+  sizes: 2,
+  historyBack: 2,
+  otherTab: 2,
 };
+
+/** A comparison's screen offers no other actions. */
+const IN_COMPARISON: ReadonlySet<string> = new Set([
+  ...['next', 'end', 'back', 'play', 'seek', 'crash', 'isolate', 'request', 'heal', 'restart', 'rule', 'compare'],
+  ...Object.keys({ ...UNDOING, ...BROWSING }),
+]);
 
 /** Half of Raft's walks that are not in a story begin with the introduction. */
 export async function planWalk(seed: number): Promise<Walk> {
@@ -59,32 +80,47 @@ export async function planWalk(seed: number): Promise<Walk> {
 }
 
 export async function takeWalk({ start, steps }: Walk, counts: Counts = new Map()): Promise<Failure | null> {
-  stubFrames();
-  const walker = new Walker(await openLab(start === 'introduction' ? '' : `#/${start}`), counts);
-  if (start === 'introduction') await startIntroduction(walker.lab);
+  const browser = new FakeBrowser();
   let taken = 0;
   try {
+    const walker = new Walker(await browser.openTab(start === 'introduction' ? '' : `#/${start}`), counts);
+    walker.model.begin(await walker.look());
     while (taken < steps.length) await takeStep(walker, steps[taken++]!);
+    await checkRecordings(walker);
     return null;
   } catch (error) {
     return { start, steps: steps.slice(0, taken), error: error as Error };
   } finally {
-    walker.lab.dispose();
+    await browser.close();
   }
 }
 
 async function takeStep(walker: Walker, [action, option]: Step): Promise<void> {
-  const before = await readView(walker.lab);
-  const { undoable } = walker.state;
+  if (walker.lab.paired !== null && !IN_COMPARISON.has(action)) return;
+  const before = walker.model.workspace.latest;
+  const isGuided = walker.controller.guide !== null;
   await ACTIONS[action](walker, before, option);
-  const { story } = await readView(walker.lab);
-  const { problem, waypoints } = walker.state;
+  await walker.tab.wait(PAUSE_MS);
+  const after = await walker.observe();
+  const { problem } = walker.state;
   // A notice of the kind `choice` explains why an action was not possible.
   walker.check('Action', problem === null || problem.kind === 'choice' ? null : `${problem.title} ${problem.detail}`);
   if (action === 'rule' || action === 'size' || action === 'restart')
-    walker.check('Story', story === before.story ? null : 'it is forgotten');
-  const added = waypoints.past[undoable];
-  if (added !== undefined && action !== 'reload') walker.clickedOn.set(added, before);
+    walker.check('Story', after.story === before.story ? null : 'it is forgotten');
+  if (action in MOVES && !isGuided) walker.check('Moving', describeEdit(before, after));
+  if (action in CLICKS || action in EDITS) {
+    const change = compareSnapshots(before, after, ['script', 'steps', 'remarks']);
+    walker.check(
+      'Undo',
+      change !== null && after.undoable <= before.undoable ? `it is not offered when ${change}` : null,
+    );
+  }
+}
+
+/** A reader's Next round also leads to the handout's next run. */
+function describeEdit(before: Snapshot, after: Snapshot): string | null {
+  const isSameRun = compareSnapshots(before, after, ['place']) === null || before.parts.handout.length < 2;
+  return compareSnapshots(before, after, [...HANDOUT, 'undo', ...(isSameRun ? RUNS : [])]);
 }
 
 /** Removes every step without which the same check still fails. */

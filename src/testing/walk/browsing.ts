@@ -1,0 +1,157 @@
+/** What a walk does with the browser: links, reloads, its history, a second tab and storage that fails. */
+import { readingOf } from '#app/narration/rounds/stops.ts';
+import { runOnScreen } from '#app/play/handout.ts';
+import { isWorthKeeping } from '#app/play/stepping/mode.ts';
+import { linkTo } from '#app/site/address/address.ts';
+import { openSubject } from '#app/site/address/open-subject.ts';
+import { plugins } from '#protocols/index.ts';
+import type { FakeTab } from '#testing/app/fake-tab.ts';
+import { CORE_SUBJECTS } from './actions.ts';
+import { TabModel } from './model.ts';
+import { checkRecordings } from './recordings.ts';
+import { EVERYTHING, HANDOUT, RUNS, SCREEN, WORK, type Snapshot } from './snapshot.ts';
+import { pick, type Action, type Walker } from './walker.ts';
+
+/** Room for a history entry's ids, but not for a run. */
+const SMALL_STATE_LENGTH = 300;
+
+/** A link leaves the introduction out. Its receiver is on their own, and sees a finished round in place of a caption. */
+async function viewOfReceiver({ controller, state: { branch } }: Walker, sent: Snapshot): Promise<Snapshot> {
+  if (controller.guide?.address !== '') return sent;
+  if (sent.kind !== 'round') return { ...sent, isFreePlay: true };
+  const finished = (await readingOf(branch, 'en')).latest(branch, sent.cursor);
+  return { ...sent, isFreePlay: true, text: finished?.round.text ?? '' };
+}
+
+/** An introduction that the visitor has only watched starts again, or gives way to a story. */
+function isOnlyWatching({ state, controller }: Walker): boolean {
+  return !isWorthKeeping(state, controller.activity);
+}
+
+function mayHaveFailed({ model, tab }: Walker): boolean {
+  return model.hasFailedStorage || tab.browser.localStorage.quota === 0;
+}
+
+/** A tab in the background draws no frames, and its timers have time to fire. */
+async function leaveTab(walker: Walker): Promise<Snapshot> {
+  walker.lab.pause();
+  await walker.tab.wait();
+  return walker.observe();
+}
+
+export async function reload(walker: Walker, before: Snapshot): Promise<void> {
+  const { tab, model } = walker;
+  if (isOnlyWatching(walker)) return;
+  const expected = await viewOfReceiver(walker, before);
+  const asks = await tab.asksBeforeLeaving();
+  if (mayHaveFailed(walker) && asks) return walker.check('Storage', null);
+  walker.check('Reload', asks ? 'the browser asks first, although nothing would be lost' : null);
+  await tab.reload();
+  if (model.hasFailedStorage) {
+    await walker.expect('Storage', expected, WORK);
+    model.workspaces.clear();
+    model.begin(await walker.look());
+  } else await walker.expect('Reload', expected, EVERYTHING);
+  await walker.observe();
+}
+
+/** Opens the link to the screen in a new tab. */
+async function sendLink(walker: Walker, before: Snapshot, prepare?: (tab: FakeTab) => void): Promise<TabModel> {
+  const expected = await viewOfReceiver(walker, before);
+  const parts = runOnScreen(walker.lab) === null ? ([...RUNS, 'rows', 'view'] as const) : HANDOUT;
+  const { fragment } = await linkTo(walker.lab);
+  const receiver = new TabModel(await walker.tab.browser.openTab(`#${fragment}`, prepare));
+  await walker.expect('Link', expected, parts, receiver.tab);
+  receiver.begin(await walker.look(receiver.tab));
+  return receiver;
+}
+
+async function traverse(walker: Walker, direction: 'back' | 'forward'): Promise<void> {
+  const { tab, model } = walker;
+  await leaveTab(walker);
+  const { entry } = tab.history;
+  await tab[direction]();
+  if (tab.history.entry === entry) return;
+  const known = model.workspaces.get(tab.history.entry);
+  if (known === undefined) return model.begin(await walker.look());
+  await walker.expect('Moving', known.latest, known.hadHandout ? HANDOUT : [...WORK, 'undo']);
+  model.workspace = known;
+}
+
+export const BROWSING = {
+  reload,
+  async link(walker, before) {
+    await (await sendLink(walker, before)).tab.close();
+    await checkRecordings(walker);
+  },
+  /** Goes on as the link's receiver, whose session storage may be blocked. */
+  async receive(walker, _, option) {
+    const isBlocked = option % 4 === 0;
+    const receiver = await sendLink(
+      walker,
+      await leaveTab(walker),
+      (tab) => (tab.sessionStorage.isBlocked = isBlocked),
+    );
+    receiver.hasFailedStorage = isBlocked;
+    await walker.moveTo(receiver);
+  },
+  async duplicate(walker) {
+    if (isOnlyWatching(walker) || walker.model.hasFailedStorage) return;
+    const expected = await viewOfReceiver(walker, await leaveTab(walker));
+    await walker.moveTo(walker.model.copyFor(await walker.tab.duplicate()));
+    await walker.expect('Reload', expected, EVERYTHING);
+  },
+  async otherTab(walker) {
+    const { model, other } = walker;
+    if (other === null) return;
+    await leaveTab(walker);
+    [walker.model, walker.other] = [other, model];
+    await walker.expect('Tabs', other.workspace.latest, EVERYTHING);
+  },
+  /** Follows a link to a story. An author keeps their handout and its Undo. */
+  async open(walker, _, option) {
+    const subject = pick(CORE_SUBJECTS, option)!;
+    const { scenarios } = await plugins.find(({ name }) => name === subject)!.load();
+    const { id } = pick(
+      scenarios.filter(({ isStory }) => isStory),
+      Math.floor(option / 5),
+    )!;
+    if (isOnlyWatching(walker)) walker.model.workspaces.clear();
+    await walker.tab.visit(`#/${subject}/${id}`);
+    const after = await walker.look();
+    if (after.undoable === 0) walker.model.begin(after);
+  },
+  historyBack: (walker) => traverse(walker, 'back'),
+  historyForward: (walker) => traverse(walker, 'forward'),
+  /** Looks at a page, perhaps reloads there, and goes back. */
+  async page(walker, _, option) {
+    if (isOnlyWatching(walker) || mayHaveFailed(walker)) return;
+    const before = await leaveTab(walker);
+    const expected = option % 2 === 0 ? before : await viewOfReceiver(walker, before);
+    await walker.tab.visit('#/learn');
+    if (option % 2 === 1) await walker.tab.reload();
+    await walker.tab.back();
+    await walker.expect('Moving', expected, EVERYTHING);
+  },
+  /** Uses the header's tabs to go to another subject and back. */
+  async tab(walker, before, option) {
+    const { lab, controller, model } = walker;
+    if (isOnlyWatching(walker)) return;
+    const other = pick(
+      CORE_SUBJECTS.filter((name) => name !== before.subject),
+      option,
+    )!;
+    await openSubject(lab, plugins, other);
+    await controller.next();
+    for (const [entry, { latest }] of model.workspaces) if (latest.subject === other) model.workspaces.delete(entry);
+    await openSubject(lab, plugins, before.subject);
+    await walker.expect('Subject', before, SCREEN);
+  },
+  /** From now on the session storage is full, and perhaps the history or the local storage too. */
+  async fillStorage({ tab, model }, _, option) {
+    model.hasFailedStorage = true;
+    tab.sessionStorage.quota = tab.sessionStorage.used + 100 * Math.floor(option / 4);
+    if (option % 2 === 1) tab.history.maxStateLength = SMALL_STATE_LENGTH;
+    if (option % 4 >= 2) tab.browser.localStorage.quota = 0;
+  },
+} satisfies Record<string, Action>;
