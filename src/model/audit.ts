@@ -72,6 +72,8 @@ export interface AuditPlan {
   readonly tolerates?: (down: readonly NodeId[]) => boolean;
   /** Set if servers may be switched off only after an audit with all of them has passed, as after a membership change. */
   readonly needsAllFirst?: boolean;
+  /** With `needsAllFirst`, whether a membership change may still take effect. No further server is switched off then. */
+  readonly isChanging?: () => boolean;
   /** The retired servers that are known to have finished their work. They stay off even if `needsAllFirst`. */
   readonly departed?: readonly NodeId[];
   /** Set if the subject must recover, with its acknowledged writes, after all servers have lost power at once. */

@@ -1,6 +1,7 @@
 /** Runs in which the protocol is right, and that a checker could mistake for violations. */
 import { describe, expect, test } from 'vitest';
 import type { Audit } from '#model/audit.ts';
+import type { Trace } from '#model/trace.ts';
 import balancer from '#protocols/balancer/index.ts';
 import fileStore from '#protocols/file-store/index.ts';
 import multiPaxos from '#protocols/multi-paxos/index.ts';
@@ -198,6 +199,54 @@ test('the audit switches no server off that has become a member again since it c
     expect(failure, `seed ${seed}`).toBeNull();
   }
   expect(outages).toBeGreaterThan(0);
+});
+
+describe('the audit switches no server off while a membership change is pending', { tags: 'slow' }, () => {
+  const crashesIn = ({ script }: Trace) => script.flatMap(([, , one]) => (one.type === 'crash' ? one.node : []));
+
+  test.each([
+    ['raft', raft],
+    ['multi-paxos', multiPaxos],
+  ])('%s: the request of a crashed client is still in flight', async (_name, plugin) => {
+    const planWith = (delay: string) => `0s fire n1 election; 500ms request c1 put x 1; 1s slow c1>n1 ${delay};
+      1s request c1>n1 remove n2; 1001ms slow c1>n1 off; 1001ms crash c1`;
+    const parts = { servers: 3, clients: 1, seed: 1, network: { ...network, reorder: true } };
+    const late = await auditPlan(plugin, planWith('1900ms'), parts);
+    expect(late).toMatchObject({ failure: null, obstacle: null });
+    expect(crashesIn(late.trace)).toEqual([]);
+    const early = await auditPlan(plugin, planWith('100ms'), parts);
+    expect([early.failure, crashesIn(early.trace)]).toEqual([null, ['n2']]);
+  });
+
+  test('multi-paxos: a former member has been proposing it since its client gave up', async () => {
+    const plan = `10ms request c1 workload 94ms; 244ms clock n1 rate 1.04; 947ms duplication 32%;
+      1075ms request c1 put y 2; 1076ms loss 28%; 1121ms loss 0%; 1211ms cut n3>n1;
+      1211ms request c1 remove n2; 1235ms deliver n2>n1#52 cut 4 lose 2; 1633ms heal;
+      1664ms duplication 28%; 1664ms request c1 get x; 1684ms deliver n2>n3#73 cut 0 lose 1;
+      1780ms restart n1; 1780ms restart n3; 1980ms loss 15%; 1980ms request c1 append x 1;
+      2313ms clock n2 rate 1.04; 2313ms request c1 remove n3; 2352ms deliver n3>n1#87 cut 0 lose 2;
+      2370ms loss 0%; 2689ms duplication 14%; 2689ms request c1 members n1,n3; 3424ms loss 18%;
+      3425ms cut n3>n1,n3>n2; 3476ms loss 0%; 3611ms duplication 31%;
+      3916ms fire n3 heartbeat cut 3 lose 0`;
+    const parts = {
+      servers: 3,
+      clients: 1,
+      seed: 81_500_466,
+      network: { latency: '1-95ms', loss: 0.05, reorder: true },
+      settings: {
+        variant: 'basic',
+        window: 2,
+        backOff: 60,
+        reads: 'read-index',
+        snapshotEvery: 4,
+        sessions: false,
+        rotateServers: true,
+      },
+    };
+    const { failure, obstacle, trace } = await auditPlan(multiPaxos, plan, parts, 270);
+    expect([failure, obstacle]).toEqual([null, null]);
+    expect(crashesIn(trace)).not.toContain('n3');
+  });
 });
 
 test('the audit does not expect a write on two of five servers to survive an election', { tags: 'slow' }, async () => {

@@ -9,12 +9,12 @@ import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Input, Protocol, Step } from '#model/protocol.ts';
 import { traceUntil } from '#model/trace.ts';
 
-/** Runs a plan and audits it a second after its last line. No property is checked, so only the audit can fail. */
-export async function auditPlan(plugin: ProtocolPlugin, plan: string, parts: ScenarioParts = {}) {
+/** Runs a plan and audits it `afterMs` after its last line. No property is checked, so only the audit can fail. */
+export async function auditPlan(plugin: ProtocolPlugin, plan: string, parts: ScenarioParts = {}, afterMs = 1_000) {
   const { scenario, loadErrors } = assemble(plugin, { plan: plan.split(/;\s*(?=\d)/), ...parts });
   if (loadErrors.length > 0) throw new Error(explain(loadErrors[0]!, 'en'));
   const { audit } = await plugin.randomTests();
-  const test = { scenario, until: scenario.plan.at(-1)![0] + 1_000 };
+  const test = { scenario, until: scenario.plan.at(-1)![0] + afterMs };
   const run = new Run(plugin, test, clockScheduler(scenario), new Set(), { properties: [AUDIT], audit });
   const { violation, events } = run.advance(Infinity)!;
   return {

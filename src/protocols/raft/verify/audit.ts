@@ -9,7 +9,12 @@ import { lastIndex } from '#protocols/raft/node/log.ts';
 import { numberSetting } from '#protocols/raft/node/settings.ts';
 import type { ServerState, State } from '#protocols/raft/node/state.ts';
 import { isAdmin } from '#protocols/shared/client/node/members.ts';
-import { areClientsQuiet, OTHER_WRITES, replicatedLogAudit } from '#protocols/shared/client/verify/audit.ts';
+import {
+  areClientsQuiet,
+  isAdminRequestInFlight,
+  OTHER_WRITES,
+  replicatedLogAudit,
+} from '#protocols/shared/client/verify/audit.ts';
 import { runningServers } from '#protocols/shared/kit/verify/audit.ts';
 import { SETTLING_TIMEOUTS } from './liveness.ts';
 
@@ -33,6 +38,7 @@ export function raftAudit(run: AuditedRun): AuditPlan {
     ...replicatedLogAudit(run, members, config.voters),
     obstacle: leader !== undefined && evictsOwnSession(run, leader) ? 'settings' : null,
     departed: env.servers.filter((id) => wasRemoved(run, id)),
+    isChanging: () => isAdminRequestInFlight(run) || leader === undefined || isChangingMembers(leader),
     administration: [...OTHER_WRITES, ...changes],
     ...(hasDrill && { drill: { plan: (rng) => compactionDrill(rng, run, leader) } }),
     // A membership change goes on even if its client has crashed.
@@ -41,6 +47,10 @@ export function raftAudit(run: AuditedRun): AuditPlan {
       leader?.leading?.change === null &&
       states.every((state) => !running.includes(state.env.self) || state.lastApplied === end),
   };
+}
+
+function isChangingMembers({ leading, config, configIndex, commitIndex }: ServerState): boolean {
+  return leading!.change !== null || configIndex > commitIndex || config.old !== null;
 }
 
 /**

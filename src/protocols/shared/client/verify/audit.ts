@@ -3,6 +3,8 @@ import type { AuditedRun, AuditPlan } from '#model/audit.ts';
 import type { Operation } from '#model/operation.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { isKeyValue } from '#protocols/shared/client/node/key-value.ts';
+import { isAdmin } from '#protocols/shared/client/node/members.ts';
+import type { ClientMessage } from '#protocols/shared/client/node/wire.ts';
 import { clientsNeverRetry, countRequests, timesLongest } from '#protocols/shared/kit/verify/audit.ts';
 import { correctText, possibleEndings, type Write } from '#protocols/shared/kit/verify/final-values.ts';
 import { operationsOnKey } from '#protocols/shared/kit/verify/operations-by-key.ts';
@@ -47,6 +49,13 @@ export function replicatedLogAudit(run: AuditedRun, members: readonly NodeId[], 
     tolerates: (down) => leavesMajority(voters, down),
     needsAllFirst: countRequests(run, 'add', 'learner', 'remove', 'members') > 0,
   };
+}
+
+/** A request outlives its client's patience, and even its client. */
+export function isAdminRequestInFlight({ world }: AuditedRun): boolean {
+  return world.packets
+    .map(({ message }) => message as ClientMessage)
+    .some((message) => message.type === 'ClientRequest' && isAdmin(message.command));
 }
 
 /** False while a client is opening its session, which adds an entry to the log. */
