@@ -1,4 +1,4 @@
-import { execFileSync } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
 import { chmodSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, dirname, join } from 'node:path';
@@ -45,6 +45,12 @@ test.each(['26.0.0', '28.0.0'])('the lab and its dependencies accept Node %s', (
   const { packages } = JSON.parse(readFileSync(join(root, 'node_modules/.package-lock.json'), 'utf8'));
   const refusing = Object.keys(packages).filter((path) => !satisfies(version, packages[path].engines?.node ?? '>=0'));
   expect(refusing).toEqual([]);
+});
+
+test('a Node that cannot run TypeScript is told what the sources need', { tags: 'slow' }, () => {
+  const command = ['--no-strip-types', 'src/setup/run.mjs', 'src/cli/main.ts', 'help'];
+  const { status, stderr } = spawnSync(process.execPath, command, { cwd: root, encoding: 'utf8' });
+  expect([status, stderr]).toEqual([2, expect.stringMatching(/^.* need a Node that runs TypeScript.*nodejs.org.\n$/)]);
 });
 
 /** Runs findBrowser with these fake executables first on the path. Each exits with the given code. */
