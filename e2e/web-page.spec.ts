@@ -315,13 +315,18 @@ test('a saved page runs in a sandboxed srcdoc frame', async ({ page }) => {
   expect(problems).toEqual([]);
 });
 
-for (const [locale, notice] of [
-  ['en-US', /^This browser is too old .* Firefox 120/],
-  ['zh-CN', /^此浏览器版本过旧.*Firefox 120/],
+for (const [locale, missing, notice] of [
+  ['en-US', 'light-dark()', /^This browser is too old .* Firefox 128/],
+  ['zh-CN', 'Set.prototype.union', /^此浏览器版本过旧.*Firefox 128/],
 ] as const)
-  test(`the site and a saved page tell an old browser what they need, in ${locale}`, async ({ browser }) => {
+  test(`the site and a saved page tell a browser without ${missing} what they need, in ${locale}`, async ({
+    browser,
+  }) => {
     const page = await browser.newPage({ locale });
-    await page.addInitScript(() => (CSS.supports = (...parts: string[]) => !parts.join().includes('light-dark')));
+    await page.addInitScript((feature) => {
+      if (feature === 'light-dark()') CSS.supports = (...parts: string[]) => !parts.join().includes('light-dark');
+      else Reflect.deleteProperty(Set.prototype, 'union');
+    }, missing);
     for (const address of ['./#/raft/new-leader', writePage(await fragmentFor(plugins[0]!))]) {
       await page.goto(address, { waitUntil: 'networkidle' });
       await expect(page.getByText(notice)).toBeVisible();
