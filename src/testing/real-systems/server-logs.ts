@@ -1,13 +1,18 @@
 /** Reads the logs in `checks/traces/leaders/testdata`, which are stored in the form that `tail` prints. */
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { readTrace } from '#checks/traces/read.ts';
 import type { Execution } from '#checks/traces/trace.ts';
 import type { TraceFile, TraceInput } from '#checks/traces/trace-file.ts';
 import { measureSpan } from '#app/tool-pages/traces/leader-text.ts';
 
+const FOLDER = 'src/checks/traces/leaders/testdata';
+
+/** The names of the logs that real clusters wrote. */
+export const REAL_LOGS = readdirSync(FOLDER).flatMap((file) => /^(.*)\.txt$/.exec(file)?.[1] ?? []);
+
 /** One file per server, named `n1.log`, `n2.log` and so on. */
 export function loadLogs(name: string): readonly TraceFile[] {
-  const texts = readFileSync(`src/checks/traces/leaders/testdata/${name}.txt`, 'utf8').split(/^==>.*\n/m);
+  const texts = readFileSync(`${FOLDER}/${name}.txt`, 'utf8').split(/^==>.*\n/m);
   return texts.slice(1).map((text, index) => ({ path: `n${index + 1}.log`, text }));
 }
 

@@ -91,8 +91,10 @@ export function tellLeadership(execution: Execution, leadership: Leadership, lan
   // A follower may have joined a leader that was elected earlier, so not every listed leader counts.
   const isMinimum =
     statements.filter(({ kind }) => kind === 'reported' || kind === 'elected').length > leadership.elections;
+  const joins = statements.filter(({ kind }) => kind === 'reported').length;
+  const noElection = joins > 1 ? strings.onlyJoins(joins) : strings.noElection;
   const elections =
-    leadership.elections === 0 && hasLeader ? strings.noElection : strings.elections(leadership.elections, isMinimum);
+    leadership.elections === 0 && hasLeader ? noElection : strings.elections(leadership.elections, isMinimum);
   const findings = tellFindings(context);
   return {
     headline: joinSentences([elections, ...findings]),
@@ -235,7 +237,13 @@ function tellFindings(context: Context): readonly string[] {
   const isUnmeasured = serverGaps.every((gap) => gap.isMinimum && tellMinimum(context, gap) === null);
   if (longest === undefined && serverGaps.length > 1 && isUnmeasured)
     sentences.push(strings.unmeasured(serverGaps.length));
-  else if (lengthOf(alone) > lengthOf(widest)) sentences.push(tellServerGap(context, alone!.gap));
+  else if (lengthOf(alone) > lengthOf(widest)) {
+    sentences.push(tellServerGap(context, alone!.gap));
+    const server = writerOf(context, alone!.gap.event);
+    const count = serverGaps.filter(({ event }) => writerOf(context, event) === server).length;
+    // Beside the cluster's gaps, not all of a server's own are listed.
+    if (count > 1 && longest === undefined) sentences.push(strings.longestOfServer(server, count));
+  }
   if (sentences.length === 0 && stepDown !== undefined) sentences.push(tellStatement(context, stepDown));
   return sentences;
 }
@@ -243,5 +251,5 @@ function tellFindings(context: Context): readonly string[] {
 function citedEvents(one: LeaderStatement): readonly number[] {
   const silent = one.kind === 'gap' ? (one.lastLine ?? one.earliest) : one.kind === 'server-gap' ? one.lastLine : null;
   const reason = 'handover' in one ? one.handover.event : silent;
-  return [one.event, 'to' in one ? one.to : null, reason].filter((event) => event !== null);
+  return [...new Set([one.event, 'to' in one ? one.to : null, reason])].filter((event) => event !== null);
 }

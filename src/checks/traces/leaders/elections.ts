@@ -20,6 +20,8 @@ export interface Leader {
 }
 
 type Reported = Pick<Leader, 'election' | 'hasVotes'>;
+/** What is known about a leader. */
+type Identity = Pick<Election, 'leader' | 'term'>;
 
 /** How far apart a leader and its followers may log the same election. */
 const SAME_ELECTION_MS = 5_000;
@@ -125,32 +127,68 @@ function findNamed(log: ReportedLog, tenures: readonly Tenure[], ids: Members['i
 
 /** A ZooKeeper follower shows that there is a leader, even if that leader's log is missing. */
 function findFollowed(log: ReportedLog, tenures: readonly Tenure[], ids: Members['ids']): readonly Reported[] {
+  if (log.clock === undefined) return [];
   const leading = tenures.filter(({ role }) => role === 'leader');
-  const found: Reported[] = [];
-  let next = 0;
-  let explainedUntil = -1;
-  /** The servers that have followed the latest leader. */
-  const followers = new Map<number, Tenure>();
+  const isFollowing = ({ role, synced }: Tenure) => role === 'follower' && (log.phases !== 'all' || synced !== null);
+  const sequels = linkByLane(tenures.filter((one) => one.role === 'leader' || isFollowing(one)));
   const campaigns = new Map(
     tenures.flatMap((one) => (one.role === 'looking' && one.end ? [[one.end.event, one]] : [])),
   );
-  for (const tenure of tenures) {
-    const { lane, role, from, term, synced } = tenure;
-    if (role !== 'follower' || (log.phases === 'all' && synced === null)) continue;
-    for (; next < leading.length && msBetween(log, from, leading[next]!.from) < SAME_ELECTION_MS; next += 1) {
-      explainedUntil = Math.max(explainedUntil, leading[next]!.last);
+  const identify = ({ lane, term }: Tenure): Identity => ({ leader: log.lanes[lane]!, term });
+  const found: Reported[] = [];
+  let next = 0;
+  /** Each server's latest time as leader, according to its own log. */
+  const led = new Map<number, Tenure>();
+  /** The latest leader, and the servers that have followed it. */
+  let latest: Identity & Pick<Tenure, 'end'> = { leader: null, term: null, end: null };
+  const followers = new Map<number, Tenure>();
+  for (const tenure of tenures.filter(isFollowing)) {
+    const { lane, from, term } = tenure;
+    for (; next < leading.length && mayFollow(log, tenure, sequels.get(tenure), leading[next]!); next += 1) {
+      const own = leading[next]!;
+      led.set(own.lane, own);
+      latest = { ...identify(own), end: own.end };
       followers.clear();
     }
-    const joinsOthers = [...followers.values()].some(({ end }) => end === null || end.event > from);
-    const joinsLate = !followers.has(lane) && leading[next - 1]?.end === null;
-    followers.set(lane, tenure);
-    const isNearElection = next > 0 && msBetween(log, leading[next - 1]!.from, from) < SAME_ELECTION_MS;
-    if (from <= explainedUntil || isNearElection || joinsOthers || joinsLate || log.clock === undefined) continue;
     const campaign = campaigns.get(from);
     const self = [...ids.keys()].filter((id) => ids.get(id) === lane);
     const votes = campaign === undefined ? null : readVotes(log, campaign, self);
-    const leader = votes && (log.lanes[ids.get(votes.leader) ?? -1] ?? votes.leader);
-    found.push({ election: { kind: 'reported', event: from, leader, term }, hasVotes: votes?.isNew === true });
+    const hasVotes = votes?.isNew === true;
+    const followed = { leader: votes && (log.lanes[ids.get(votes.leader) ?? -1] ?? votes.leader), term };
+    const isRepeat = followers.has(lane);
+    // A paused leader does not log that it has been replaced, so it accounts only for followers that may be its own.
+    const isLogged = [...led.values()].some((own) => {
+      const isItsElection = !isRepeat && msBetween(log, own.from, from) < SAME_ELECTION_MS;
+      return own.lane !== lane && !areDifferent(identify(own), followed) && (from <= own.last || isItsElection);
+    });
+    const isReplaced =
+      areDifferent(latest, followed) || (latest.end?.event ?? Infinity) <= from || (isRepeat && hasVotes);
+    const joinsOthers = [...followers.values()].some(({ end }) => end === null || end.event > from);
+    const joinsLate = !isRepeat && leading[next - 1]?.end === null;
+    if (!isLogged && (isReplaced || !(joinsOthers || joinsLate))) {
+      found.push({ election: { kind: 'reported', event: from, ...followed }, hasVotes });
+      latest = { ...followed, end: null };
+      followers.clear();
+    }
+    followers.set(lane, tenure);
   }
   return found;
+}
+
+/** Maps each tenure to the next one of the same server. */
+function linkByLane(tenures: readonly Tenure[]): ReadonlyMap<Tenure, Tenure | undefined> {
+  const lanes = [...Map.groupBy(tenures, ({ lane }) => lane).values()];
+  return new Map(lanes.flatMap((own) => own.map((tenure, at) => [tenure, own[at + 1]] as const)));
+}
+
+/** Clocks differ, so a server may follow a leader shortly before it is elected, unless its next role fits that time better. */
+function mayFollow(log: ReportedLog, follower: Tenure, sequel: Tenure | undefined, leader: Tenure): boolean {
+  const earlyMs = msBetween(log, follower.from, leader.from);
+  const sequelMs = sequel === undefined ? Infinity : Math.abs(msBetween(log, sequel.from, leader.from));
+  return earlyMs < SAME_ELECTION_MS && earlyMs <= sequelMs;
+}
+
+function areDifferent(a: Identity, b: Identity): boolean {
+  const differ = (key: keyof Identity): boolean => a[key] !== null && b[key] !== null && a[key] !== b[key];
+  return differ('leader') || differ('term');
 }

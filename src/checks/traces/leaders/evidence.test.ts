@@ -79,6 +79,47 @@ describe('a missing line is not evidence', () => {
   });
 });
 
+describe('a leader of HashiCorp’s Raft steps down, and only warnings are logged', () => {
+  const logOf = (server: string, ...lines: readonly string[]) => ({ path: `${server}.log`, text: dated(...lines) });
+  const timeout = (second: number, leader = 'safe-1:8201') =>
+    `09:00:${second}.000 [WARN] raft: heartbeat timeout reached, starting election: last-leader=${leader}`;
+  const stepDown = '09:00:10.000 [WARN] raft: failed to contact quorum of nodes, stepping down';
+  const cluster = (...timeouts: readonly string[]) => [
+    logOf('safe-1', stepDown),
+    ...timeouts.map((line, index) => logOf(`safe-${index + 2}`, line)),
+  ];
+  const gapsIn = (input: TraceInput) => summarise(input).match(/(?<= )\d+/g) ?? [];
+
+  test('the gap lasts at least until the first follower times out, because that one may have won', () => {
+    expect(tell(cluster(timeout(15), timeout(19)))).toEqual([
+      'The logs show a leader, but not its election. The longest period without a known leader lasted 5 s or more.',
+      'safe-1 had been leader.',
+      'No leader is known for 5 s or more: safe-1 stepped down after losing its quorum. The logs do not show when this ended.',
+      'safe-3 entered an election.',
+    ]);
+  });
+
+  test.each([
+    ['all followers name the same address', [timeout(15, '10.0.0.1:8201'), timeout(19, '10.0.0.1:8201')], ['5000']],
+    ['two of five servers are no majority', [11, 13, 15, 17].map((second) => timeout(second)), ['3000']],
+    ['a follower’s log is missing', [timeout(15)], []],
+    ['a follower has had another leader', [timeout(15), timeout(19, 'safe-2:8201')], []],
+    ['the timeouts come much later', [timeout(45), timeout(49)], []],
+  ])('%s', (_, timeouts, gaps) => {
+    expect(gapsIn(cluster(...timeouts))).toEqual(gaps);
+  });
+
+  test('the gap ends when the former leader campaigns again', () => {
+    const files = cluster(timeout(18), timeout(19)).with(0, logOf('safe-1', stepDown, timeout(12, '')));
+    expect(gapsIn(files)).toEqual(['2000']);
+  });
+
+  test('a statement cites a line only once', () => {
+    const execution = readLogs(cluster(timeout(15), timeout(19)));
+    expect(tellLeadership(execution, execution.leadership!, 'en').statements.at(-1)!.events).toEqual([2]);
+  });
+});
+
 describe('the reason why a role ended', () => {
   test('each fatal error of a member that lost its disk is reported once, and ends its role', () => {
     const files = loadLogs('etcd-3.6.6-lost-disk');

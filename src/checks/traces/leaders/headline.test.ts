@@ -79,6 +79,23 @@ test('the number of elections is a minimum if more leaders are listed', () => {
   });
 });
 
+test('the headline counts every time that a follower lost and found a leader', () => {
+  const lines = [
+    '10,000 LOOKING',
+    '11,000 FOLLOWING',
+    '30,000 LOOKING',
+    '32,000 FOLLOWING',
+    '50,000 LOOKING',
+    '51,000 FOLLOWING',
+  ];
+  const text = lines
+    .map((line) => `2025-03-01 09:00:${line.replace(' ', ' [myid:2] - INFO [QuorumPeer@1400] - ')}`)
+    .join('\n');
+  expect(tell([{ path: 'n2.log', text }]).headline).toBe(
+    'The logs show that a server found a leader 3 times, but not whether that leader was new. n2 entered an election, and knew no leader for 2 s. The log of n2 shows 3 periods without a leader, and that is the longest.',
+  );
+});
+
 test('no head or tail of a ZooKeeper log names a wrong leader', { tags: 'slow' }, () => {
   const leaderAt = (time: string): string => (time > '11:40:04' && time < '11:40:31' ? '2' : '3');
   const named = zookeeper.flatMap(({ path, text }) => {

@@ -20,6 +20,7 @@ import { FATAL_REPORT, findOwnName, isCampaign, isFatal, readReport, readSystem,
 import { endsLeading, findTenures, msBetween, type ReportedLog, type Tenure } from './roles.ts';
 import { findServerGaps } from './server-gaps.ts';
 import { addSilence } from './silence.ts';
+import { addVacancy } from './vacancy.ts';
 
 /** Beside the cluster's gaps, a server that finds the leader within this time is not worth mentioning. */
 const LEAST_SERVER_GAP_MS = 1_000;
@@ -47,9 +48,12 @@ export function findLeadership(execution: Execution, unassigned: string | null):
   const leaders = found.filter(({ election }) => election.kind !== 'no-quorum');
   const cluster = buildCluster(log, members, tenures, found);
   const showsCluster = log.clock !== undefined && members.voters.size > 1;
-  const gaps = [undefined, ...leaders].map((leader, index) =>
-    showsCluster ? findGaps(cluster, leader, leaders[index]).map((gap) => addSilence(cluster, gap, leader)) : [],
-  );
+  const gaps = [undefined, ...leaders].map((leader, index) => {
+    if (!showsCluster) return [];
+    const next = leaders[index];
+    const periods = addVacancy(cluster, findGaps(cluster, leader, next), leader, next);
+    return periods.map((gap) => addSilence(cluster, gap, leader));
+  });
   const elections = leaders.filter(
     // A ZooKeeper follower's log may not name its leader, but it is a new one if a majority had none.
     (one, index) => isNewLeader(one, leaders[index - 1]) || (one.election.leader === null && gaps[index]!.length > 0),

@@ -29,6 +29,10 @@ const en = {
   elections: (count: number, isMinimum: boolean) =>
     `The logs show ${isMinimum ? 'at least ' : ''}${count === 0 ? 'no successful election' : groupedQuantity(count, 'election')}.`,
   noElection: 'The logs show a leader, but not its election.',
+  onlyJoins: (count: number) =>
+    `The logs show that a server found a leader ${groupedQuantity(count, 'time')}, but not whether that leader was new.`,
+  longestOfServer: (server: string, count: number) =>
+    `The log of ${server} shows ${groupedQuantity(count, 'period')} without a leader, and that is the longest.`,
   longest: (range: string, isOpen: boolean) =>
     `The longest period without a known leader lasted ${range}${isOpen ? ', until the logs end' : ''}.`,
   briefLeader: (time: string, duration: string) =>
