@@ -170,7 +170,7 @@ const SEARCH_GROWTH = [
 ].join('\n');
 
 const MEMORY = [
-  'The commands and the library stop before Node runs out of memory, once their data would fill three quarters of the heap. A library function counts only the room that its caller has left. To allow more, set `NODE_OPTIONS=--max-old-space-size=8000`.',
+  'The commands and the library stop before Node runs out of memory, once their data would fill 70% of the heap’s old space. A library function counts only the room that its caller has left. To allow more, set `NODE_OPTIONS=--max-old-space-size=8000`.',
   '',
   table(
     ['work', 'when the heap is nearly full'],
@@ -179,6 +179,7 @@ const MEMORY = [
       ['a plan, which needs about 1 KB per line and 64 bytes per character', 'refused before it runs'],
       ['placing keys, at about 250 bytes per key and 100 per replica', 'refused'],
       ['playing a new run', 'refused'],
+      ['model checking', 'the search fails; with `--liveness`, it is refused'],
       ['checking a history', 'the verdict is unknown, unless a violation has been found'],
       [
         'keeping every event of a run, as `--rounds`, `--html`, `ask`, `compare`, `trace` and `check` do',

@@ -4,6 +4,7 @@
  */
 import type { Transferable } from 'node:worker_threads';
 import type { WorkerLike } from '#hosts/nodes/worker-link.ts';
+import { en } from './strings/en.ts';
 
 /**
  * Starts a model-checking thread. Its heap is small and its typed arrays are large, so V8 would run a full collection
@@ -14,18 +15,16 @@ export function explorerThread(): WorkerLike {
   return workerThread('hosts/explore/explore.worker.ts');
 }
 
-/**
- * `program` is a worker's path relative to `src`, for example `hosts/fuzz/fuzz.worker.ts`. The package has a compiled
- * copy at the same path.
- */
+/** The package has a compiled copy of a source at the same path. */
+function locate(path: string): string {
+  return new URL(`../${import.meta.url.endsWith('.ts') ? path : path.replace(/ts$/, 'js')}`, import.meta.url).href;
+}
+
+/** `program` is a worker's path relative to `src`, for example `hosts/fuzz/fuzz.worker.ts`. */
 export function workerThread(program: string): WorkerLike {
-  const url = new URL(
-    `../${import.meta.url.endsWith('.ts') ? program : program.replace(/ts$/, 'js')}`,
-    import.meta.url,
-  );
   const { Worker: Thread } = process.getBuiltinModule('node:worker_threads');
   const inner = new Thread(new URL('../setup/thread.mjs', import.meta.url), {
-    workerData: { program: url.href },
+    workerData: { program: locate(program), guard: locate('library/guard-thread.ts') },
     // A thread inherits the program's options, and this one is not allowed when the script is a file.
     ...(process.execArgv.some((option) => option.startsWith('--input-type')) && { execArgv: [] }),
   });
@@ -42,11 +41,9 @@ export function workerThread(program: string): WorkerLike {
   const receiver = outer as unknown as Worker;
   inner.on('message', (data: unknown) => outer.onmessage?.call(receiver, new MessageEvent('message', { data })));
   inner.on('messageerror', () => outer.onmessageerror?.call(receiver, new MessageEvent('messageerror')));
-  inner.on('error', (error: Error) =>
-    outer.onerror?.call(
-      receiver,
-      Object.assign(new Event('error', { cancelable: true }), { message: error.message }) as ErrorEvent,
-    ),
-  );
+  inner.on('error', (error: NodeJS.ErrnoException) => {
+    const message = error.code === 'ERR_WORKER_OUT_OF_MEMORY' ? en.outOfMemory : error.message;
+    outer.onerror?.call(receiver, Object.assign(new Event('error', { cancelable: true }), { message }) as ErrorEvent);
+  });
   return outer;
 }

@@ -10,5 +10,6 @@ const self = Object.assign(globalThis, {
   /** @param {unknown} message @param {import('node:worker_threads').Transferable[]} [transfer] */
   postMessage: (message, transfer = []) => parentPort?.postMessage(message, transfer),
 });
+await import(workerData.guard);
 await import(workerData.program);
 parentPort?.on('message', (data) => self.onmessage?.({ data }));

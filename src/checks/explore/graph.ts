@@ -1,4 +1,5 @@
 /** The complete graph of a small state space, for drawing and for liveness checks. */
+import { guardMemory } from '#base/memory-guard.ts';
 import type { Plain } from '#model/protocol.ts';
 import { Successors, type Path, type Space } from './space.ts';
 import { NO_PARENT, StateTable } from './table.ts';
@@ -53,6 +54,7 @@ export class StateGraph {
     space.begin(out);
     for (let i = 0; i < out.count; i++) add(i, NO_PARENT);
     for (let index = 0; index < table.count; index++) {
+      guardMemory();
       this.first.push(this.tos.length);
       out.clear();
       space.expand(table.rows(index), table.place(index), out);

@@ -1,4 +1,5 @@
 /** Histories of many objects, as jepsen.independent writes them: each value is a pair of a key and a value, `[3 nil]` or `[3 [1 2]]`. */
+import { guardMemory } from '#base/memory-guard.ts';
 import { sameValue } from '#checks/linearizability/model.ts';
 import { isPair } from '#checks/linearizability/models/registers.ts';
 import { quote } from '#checks/linearizability/strings/strings.ts';
@@ -37,6 +38,7 @@ function withKeys(
 ): readonly HistoryEvent[] {
   const open = new Map<HistoryEvent['process'], Keyed | null>();
   return events.map((event) => {
+    guardMemory();
     if (event.process === NEMESIS) return event;
     const own = keyedOf(event);
     if (event.type === 'invoke') open.set(event.process, own);

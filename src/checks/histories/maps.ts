@@ -2,6 +2,7 @@
  * Reads events that are EDN or JSON maps. They can be in a vector, a list or a `history` field, or simply follow each
  * other.
  */
+import { guardMemory } from '#base/memory-guard.ts';
 import type { Plain } from '#model/protocol.ts';
 import { isMap, NEMESIS, READS, type EventType, type Fields, type HistoryEvent, type ReadEvents } from './event.ts';
 import { inOrder } from './event-order.ts';
@@ -27,7 +28,10 @@ export function* readingMaps(text: string, json: boolean): Generator<number, Rea
   }
   const inside = unwrapped(read);
   const lines = inside === read ? reader.lines(read.map(({ at }) => at)) : undefined;
-  const found = inside.map(({ value, at }) => ({ value: named(value), at }));
+  const found = inside.map(({ value, at }) => {
+    guardMemory();
+    return { value: named(value), at };
+  });
   // Elle's examples have a single process and leave out the process field.
   const nameless = found.every(({ value }) => isMap(value) && value['process'] === undefined);
   // Elle looks only at the values of transactions, so their events may lack an f.
@@ -37,6 +41,7 @@ export function* readingMaps(text: string, json: boolean): Generator<number, Rea
   );
   const events: HistoryEvent[] = [];
   for (const { value, at } of found) {
+    guardMemory();
     events.push(eventOf(value, events.length, { nameless, hasTransactions }, () => reader.line(at)));
     yield text.length;
   }

@@ -3,6 +3,7 @@
  * or not at all may take effect at any later time, or never. Each process has one operation at a time.
  */
 import { canonical } from '#base/fingerprint.ts';
+import { guardMemory } from '#base/memory-guard.ts';
 import { NEMESIS, type HistoryEvent } from '#checks/histories/event.ts';
 import type { Plain } from '#model/protocol.ts';
 import { sameValue, type Model } from './model.ts';
@@ -25,6 +26,7 @@ export function operationsOf(events: readonly HistoryEvent[]): readonly Operatio
   const open = new Map<number | string, Open>();
   const found: Operation[] = [];
   for (const event of events) {
+    guardMemory();
     const { process, index } = event;
     if (process === NEMESIS) continue;
     const before = open.get(process);

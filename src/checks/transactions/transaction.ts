@@ -1,4 +1,5 @@
 /** Reads transactions in Jepsen's notation, `[[:r x nil] [:append x 1]]`, from the events of a history. */
+import { guardMemory } from '#base/memory-guard.ts';
 import { NEMESIS, type HistoryEvent } from '#checks/histories/event.ts';
 import { operationsOf, type Operation } from '#checks/linearizability/pairing.ts';
 import { canonical } from '#base/fingerprint.ts';
@@ -54,6 +55,7 @@ export function* readingTransactions(
   const all: Transaction[] = [];
   const written = new Map<Id, Map<Id, number>>();
   for (const { process, outcome, call, return: end, asked, answered, key } of operations) {
+    guardMemory();
     if (all.length % SLICE === 0) yield;
     const ok = outcome === 'ok';
     const event = ok ? (end ?? call) : call;
