@@ -27,7 +27,6 @@ test('an author writes about two runs, reloads, and reads the result', async ({ 
   await button(page, 'Add this as run 2').click();
   await expect(fieldOf(page)).toBeFocused();
   await page.keyboard.type('Then Paxos.');
-  await page.waitForFunction(() => history.state?.remarks?.index === 1);
   await page.reload();
   await expect(fieldOf(page)).toHaveValue('Then Paxos.');
   await bandOf(page).getByRole('button', { name: 'Title and remarks…' }).click();
@@ -49,7 +48,6 @@ test('a text that is too long for a link is announced, and survives a reload', a
   await fieldOf(page).fill(text);
   await expect(bandOf(page).getByRole('alert')).toContainText('too long for a link');
   await expect(button(page, 'Save as a web page')).toBeVisible();
-  await page.waitForFunction(() => typeof history.state?.remarks?.draft === 'string');
   await page.reload();
   await expect(fieldOf(page)).toHaveValue(text);
 });

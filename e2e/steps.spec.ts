@@ -29,14 +29,8 @@ async function openList(lab: Lab, scenario: string, ...actions: readonly (readon
 const openRaft = (lab: Lab) => openList(lab, 'raft/election-and-write', [700, 'crash', 'n1'], [900, 'restart', 'n1']);
 const RAFT_ROWS = [/^600 ms Write x = 1 on the leader/, /^700 ms Crash n1/, /^900 ms Restart n1/];
 
-/** Waits until the address bar has the run on screen, and reloads the page. */
 async function reload(lab: Lab): Promise<void> {
   await lab.page.evaluate(() => window.lab.screen.queue(async () => {}));
-  await lab.page.waitForFunction(() => {
-    const parameters = new URLSearchParams(location.hash.slice(1));
-    const { earlier } = history.state as { readonly earlier?: object };
-    return earlier !== undefined && parameters.get('t') === document.documentElement.dataset['seq'];
-  });
   await lab.page.reload();
   await lab.settles();
 }

@@ -35,6 +35,10 @@ import { MOST_CLIENTS, MOST_PROGRAMS } from '#protocols/attached/node/names.ts';
 import { MAX_BALANCERS } from '#protocols/balancer/node/settings.ts';
 import { FLOOD } from '#protocols/own/verify/properties.ts';
 import { MAX_VALUES_PER_KEY } from '#protocols/shared/conflicts/text/planned-requests.ts';
+import { MAX_COPIES as MAX_REPEATED_STEPS } from '#app/play/steps/edit.ts';
+import { STORAGE_LIMITS } from '#app/site/address/stored-work.ts';
+import { MAX_MARKS } from '#app/work/work.ts';
+import { MOST_OPERATIONS as MAX_PER_TRANSACTION } from '#protocols/shared/transactions/text/commands.ts';
 import { MAX_COPIES, MAX_NODES, MAX_ROUTERS, MAX_SHARDS } from '#protocols/store/node/settings.ts';
 import { page, table } from './markdown.ts';
 
@@ -56,6 +60,7 @@ const RUNS = [
     `${number(LIMITS.buffer)}, or [fewer in a busy network](../rounds.md#full-buffers)`,
     'additional messages are lost, or their connection is reset',
   ],
+  ['operations in one transaction', number(MAX_PER_TRANSACTION), 'refused'],
   ['effects in one step of a node', number(LIMITS.effects), 'the node crashes with an error'],
   ['events in a run', number(LIMITS.moments), 'the run ends'],
   ['siblings that a new plan gives one key of the hash ring', number(MAX_VALUES_PER_KEY), 'refused'],
@@ -197,7 +202,18 @@ const LINKS = [
     `${REMARK_LIMITS.runs}, ${REMARK_LIMITS.remarks} and ${REMARK_LIMITS.title}`,
     'only the first run opens, without its remarks',
   ],
-  ['decompressed size of a link', `${number(LINK_LIMITS.inflated)} bytes`, 'refused'],
+  [
+    'steps of Undo',
+    `${number(MAX_MARKS)}, and after a reload as many as fit in ${(2 * STORAGE_LIMITS.workspace) / 1000} KB`,
+    'the oldest are dropped',
+  ],
+  [
+    'stored work of one tab',
+    `${(2 * STORAGE_LIMITS.tab) / 1_000_000} MB`,
+    'Back opens the oldest runs from their addresses, without their other branches',
+  ],
+  ['steps that one use of *Repeat* adds', number(MAX_REPEATED_STEPS), 'refused'],
+  ['decompressed size of a link, also in a saved web page', `${number(LINK_LIMITS.inflated)} bytes`, 'refused'],
   [
     'entries in an initial log',
     `${number(MAX_INITIAL_ENTRIES)}, or ${number(MAX_TYPED_ENTRIES)} in the editor`,

@@ -1,38 +1,20 @@
 /**
- * A handout is an author's title and remarks for one or more runs. It is kept outside `RunState`, so that nothing that
- * replaces a run, such as Undo or another scenario, can delete its text. This file is in the first download, and
- * the folder `remarks` is loaded when it is needed.
+ * A handout is an author's title and remarks for one or more runs. This file reads it from the workspace. It is in the first
+ * download, and the folder `remarks` is loaded when it is needed.
  */
 import { createStore } from 'zustand/vanilla';
+import { shallow } from 'zustand/vanilla/shallow';
 import type { Lab } from '#app/lab.ts';
-import type { Branch } from '#app/run/branch.ts';
-import type { Original } from '#app/run/run-state.ts';
-import type { SavedRemark } from '#app/share/remark-lines.ts';
 import type { Shared } from '#app/share/shared.ts';
+import { draftOf, recordingOf, type Entry, type Place, type Remark } from '#app/work/workspace.ts';
 import { cachedPerObject } from '#base/maps.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
-import type { Millis } from '#model/protocol.ts';
 
-/** A moment at which the screen can rest. A conclusion may be at the same event as the last round. */
-export interface Place {
-  readonly kind: 'start' | 'round' | 'conclusion';
-  readonly to: number;
-  readonly at: Millis;
-}
+export type { Place, Remark };
 
-export interface Remark extends SavedRemark {
-  /** Null if its moment is not in the run, and undefined until the run has been replayed. */
-  readonly place?: Place | null;
-}
-
-export interface HandoutRun {
-  readonly id: number;
+export interface HandoutRun extends Pick<Entry, 'id' | 'remarks'> {
   readonly plugin: ProtocolPlugin;
   readonly shared: Shared;
-  /** Once they have places, they are in reading order, with the unplaced ones last. */
-  readonly remarks: readonly Remark[];
-  /** Set once the run has been on screen. */
-  readonly shown?: { readonly original: Original; readonly version: Version } | undefined;
 }
 
 export interface Handout {
@@ -46,7 +28,30 @@ export interface Handout {
   readonly draft: string | null;
 }
 
-export const handoutOf = cachedPerObject((_lab: Lab) => createStore<Handout | null>(() => null));
+/** A read-only store. Its value stays the same object until one of its fields changes. */
+export const handoutOf = cachedPerObject(({ screen: { work } }: Lab) => {
+  const runOf = cachedPerObject((entry: Entry): HandoutRun => {
+    const shared = { ...recordingOf(entry), provenance: entry.runs[0]!.provenance };
+    const plugin = work.cache.plugins.get(shared.trace.scenario.protocol)!;
+    return { id: entry.id, plugin, shared, remarks: entry.remarks };
+  });
+  const runsOf = cachedPerObject((entries: readonly Entry[]) => entries.map(runOf));
+  let latest: Handout | null = null;
+  const getState = (): Handout | null => {
+    const { workspace, viewpoints, isPreview } = work.record;
+    if (workspace.handout === null) return null;
+    const { title, entries } = workspace.handout;
+    const visited = [work.entry.from, ...viewpoints.map(({ entry }) => entry)];
+    const index = visited.map((id) => entries.findIndex((entry) => entry.id === id)).find((found) => found >= 0) ?? 0;
+    const draft = draftOf(work.record)?.id ?? null;
+    const handout = { title, runs: runsOf(entries), index, isAuthor: draft !== null && !isPreview, draft };
+    return shallow(handout, latest) ? latest : (latest = handout);
+  };
+  const store = createStore<Handout | null>(getState);
+  work.store.subscribe(() => store.setState(getState(), true));
+  // Earlier subscribers of the work must see the new handout too.
+  return { getState, getInitialState: getState, subscribe: store.subscribe };
+});
 
 /** How many handouts are being opened. */
 export const openingsOf = cachedPerObject((_lab: Lab) => createStore(() => 0));
@@ -62,44 +67,17 @@ export async function hidingRunIf<T>(lab: Lab, isHandout: boolean, open: () => P
   }
 }
 
-/** The id of the handout's run that a scenario belongs to. Edits, settings and sizes all keep a run's `original`. */
-export const runIds = new WeakMap<Original, number>();
-
-/** Where the user last was in the run at the handout's `index`. A detour ends there. */
-export const lastPlaces = new WeakMap<Lab, Place | undefined>();
-
-/** What an entry of the browser's history knows about a handout, beyond what its address says. */
-export interface RemarksEntry {
-  readonly draft: string | null;
-  readonly index: number;
-  readonly place: Place | undefined;
-  /** False during a detour. */
-  readonly isOnScreen: boolean;
-  /** Set if the address is an earlier version of the run at `index`, to which Undo returns. */
-  readonly isUndo?: boolean;
-}
-
-/** Objects that are all the same if two branches differ only in how far they have been simulated. */
-type Version = readonly unknown[];
-
-export function versionOf({ moments, scenario, script }: Branch): Version {
-  // An action joins the script before its event has been computed.
-  return [moments[0], scenario, script.findLast(([seq]) => seq < moments.length - 1)];
-}
-
 /** The run from which the one on screen comes, even if the user has changed it since. */
 export function relatedRun(lab: Lab): HandoutRun | null {
-  const id = runIds.get(lab.store.getState().original);
+  const { id, from = id } = lab.screen.work.entry;
   const runs = handoutOf(lab).getState()?.runs;
-  return runs?.find((run) => run.id === id) ?? null;
+  return runs?.find((run) => run.id === from) ?? null;
 }
 
 /** The run that is on screen exactly as its author left it. */
 export function runOnScreen(lab: Lab): HandoutRun | null {
   const run = relatedRun(lab);
-  if (run?.shown === undefined || lab.paired !== null) return null;
-  const version = versionOf(lab.store.getState().branch);
-  return run.shown.version.every((part, index) => part === version[index]) ? run : null;
+  return run?.id === lab.screen.work.entry.id && lab.paired === null ? run : null;
 }
 
 /** The address bar also keeps the handout during a detour, and while its author builds another run. */
@@ -114,9 +92,8 @@ export function remarksToCheck({ runs }: Handout): readonly Remark[] {
   return remarks.filter(({ where, place, needsCheck }) => needsCheck || place === null || where === 'unplaced');
 }
 
-/** An author who presents the handout reads it like anyone else. */
 export function isWriting(lab: Lab): boolean {
-  return handoutOf(lab).getState()?.isAuthor === true && !lab.store.getState().presenting;
+  return lab.screen.work.isWriting;
 }
 
 export function isReadingRemarks(lab: Lab): boolean {

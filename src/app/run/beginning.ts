@@ -4,7 +4,6 @@ import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Scenario } from '#model/trace.ts';
 import { firstBranch, propertyViolatedBy } from './branch.ts';
 import type { RunState, ScenarioSource } from './run-state.ts';
-import { NO_WAYPOINTS } from './waypoint.ts';
 
 /** A variant gets its original's id back once all its changes have been reversed. */
 export function identify(
@@ -37,9 +36,6 @@ export function beginning(plugin: ProtocolPlugin, scenario: Scenario, source: Sc
     rest: 'paused',
     checkRevision: 0,
     selection: null,
-    waypoints: NO_WAYPOINTS,
-    undoable: 0,
-    redoable: 0,
     host: { kind: 'in-place', reason: null, living: [] },
     progress: null,
   };

@@ -18,12 +18,15 @@ import type { Millis, NodeId } from '#model/protocol.ts';
 import type { Scenario, Scripted } from '#model/trace.ts';
 import type { Moment } from '#model/world.ts';
 import type { Origin } from '#app/share/origin.ts';
+import { randomId } from './random-id.ts';
 import type { Steps } from '#app/share/steps.ts';
 
 export type BranchId = number;
 
 export interface Branch extends CheckedRun {
   readonly id: BranchId;
+  /** Branches with a common beginning have the same one. Starting again or editing a step gives a new one. */
+  readonly runId: string;
   /** The text of the choice that created the branch. Empty for the first branch. */
   readonly name: string;
   /** The branch that this one forked from. They share all moments up to and including `seq`. */
@@ -44,6 +47,7 @@ export function firstBranch(general: ProtocolPlugin, scenario: Scenario, origin?
   const first = initialMoment(origin?.world ?? initialWorld(plugin.protocol, scenario));
   return {
     id: 1,
+    runId: randomId(),
     name: '',
     parent: null,
     plugin,

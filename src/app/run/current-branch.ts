@@ -16,7 +16,7 @@ const changedEvents = new WeakSet<Moment>();
 
 /** Returns the branch up to event `seq` with the current code, or the branch itself if that code has other events. */
 export async function replayWithCurrentCode(store: StoreApi<RunState>, old: Branch, seq: number): Promise<Branch> {
-  const { id, name, parent, plugin, script, wholePlan } = old;
+  const { id, runId, name, parent, plugin, script, wholePlan } = old;
   const recorded = old.moments.slice(0, seq + 1);
   const { world } = recorded[seq]!;
   const namesLaterMessage = namesMessage({ ...old.scenario, plan: old.scenario.plan.slice(world.planned) });
@@ -30,10 +30,10 @@ export async function replayWithCurrentCode(store: StoreApi<RunState>, old: Bran
     changedEvents.add(changed);
     return old;
   }
-  // The page recognises a run by its first moment.
+  // What has been derived from the first moment, such as the rounds, is still valid.
   branch.moments[0] = recorded[0]!;
   for (let at = 1; at <= seq; at++) recordedEvents.set(branch.moments[at]!, recorded[at]!);
-  return { ...branch, id, name, parent, ...(wholePlan && { wholePlan }) };
+  return { ...branch, id, runId, name, parent, ...(wholePlan && { wholePlan }) };
 }
 
 async function findChangedEvent(recorded: readonly Moment[], repeated: readonly Moment[]): Promise<Moment | undefined> {

@@ -27,6 +27,8 @@ const copyingHost: Host = {
 test('a frame moves up to its first event before it waits for a worker', async () => {
   const { scenario } = raft.scenarios[0]!;
   const run = new Run(async () => ({ host: copyingHost, fallback: null }), raft, scenario, null, {
+    willChange() {},
+    changed() {},
     replaced() {},
     hostLost() {},
   });
@@ -56,7 +58,7 @@ test('a run steps on the main thread until its postponed workers are ready, and 
   const execute = vi.fn<Host['execute']>((call, world) => copyingHost.execute(call, world));
   const requests: ((opened: OpenedHost) => void)[] = [];
   const openHost = () => new Promise<OpenedHost>((resolve) => requests.push(resolve));
-  const run = new Run(openHost, raft, scenario, null, { replaced() {}, hostLost() {} });
+  const run = new Run(openHost, raft, scenario, null, { willChange() {}, changed() {}, replaced() {}, hostLost() {} });
   run.workers.postpone();
   await run.restartFrom(scenario);
   expect(requests).toHaveLength(0);
@@ -75,7 +77,7 @@ test('postponed workers are closed if another run has opened before they are rea
   const [late, current] = [vi.fn<() => void>(), vi.fn<() => void>()];
   const requests: ((opened: OpenedHost) => void)[] = [];
   const openHost = () => new Promise<OpenedHost>((resolve) => requests.push(resolve));
-  const run = new Run(openHost, raft, scenario, null, { replaced() {}, hostLost() {} });
+  const run = new Run(openHost, raft, scenario, null, { willChange() {}, changed() {}, replaced() {}, hostLost() {} });
   run.workers.postpone();
   await run.restartFrom(scenario);
   const [starting, opening] = [run.workers.start(), run.restartFrom(scenario)];
@@ -90,7 +92,7 @@ test('postponed workers are closed if another run has opened before they are rea
 test('postponed workers start only once, even if both the page and a handout ask for them', async () => {
   const { scenario } = raft.scenarios[0]!;
   const openHost = vi.fn(async (): Promise<OpenedHost> => ({ host: copyingHost, fallback: null }));
-  const run = new Run(openHost, raft, scenario, null, { replaced() {}, hostLost() {} });
+  const run = new Run(openHost, raft, scenario, null, { willChange() {}, changed() {}, replaced() {}, hostLost() {} });
   run.workers.postpone();
   await run.restartFrom(scenario);
   await Promise.all([run.workers.start(), run.workers.start()]);

@@ -3,11 +3,10 @@ import type { StoreApi } from 'zustand/vanilla';
 import type { Millis } from '#model/protocol.ts';
 import { FAST_SLICE_MS, SLICE_MS, WITHOUT_STOP, type Advance, type Outcome } from './advance.ts';
 import { applyEvent } from './apply-event.ts';
-import { latestAt, LOOK_AHEAD, stepFrom, upcoming, type Branch, type Stops } from './branch.ts';
+import { cutAfter, latestAt, LOOK_AHEAD, stepFrom, upcoming, type Branch, type Stops } from './branch.ts';
 import type { Nodes } from './nodes.ts';
 import type { RunState } from './run-state.ts';
 import { isFull } from './stored-size.ts';
-import { changeTo, waypointOf } from './waypoint.ts';
 
 export abstract class Playhead {
   abstract readonly store: StoreApi<RunState>;
@@ -64,8 +63,8 @@ export abstract class Playhead {
    * stop comes soon.
    */
   async leap(direction: 1 | -1, { after, before, mostEvents = LOOK_AHEAD }: Stops): Promise<Outcome> {
-    const here = waypointOf(this.store.getState());
-    const { branch, length, cursor } = here;
+    const { branch, branches, cursor, time } = this.store.getState();
+    const { length } = branch.moments;
     if (direction === -1) return this.seek(before(branch, cursor) ?? 0);
     let stop = after(branch, cursor);
     while (stop === null && branch.moments.length < length + mostEvents) {
@@ -76,7 +75,8 @@ export abstract class Playhead {
       stop = after(branch, cursor);
     }
     if (stop !== null) return this.seek(stop);
-    this.show(here.cursor, here.time, 'advanced', changeTo(here, this.store.getState()));
+    const cut = branch.moments.length > length ? cutAfter(branch, length - 1) : branch;
+    this.show(cursor, time, 'advanced', { branch: cut, branches: branches.with(branches.indexOf(branch), cut) });
     return 'stuck';
   }
 

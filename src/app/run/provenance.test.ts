@@ -7,7 +7,7 @@ import { traceUntil } from '#model/trace.ts';
 import { plugins } from '#protocols/index.ts';
 import zookeeperLock from '#protocols/zookeeper-lock/index.ts';
 import { gossipPlugin } from '#testing/toy-protocols/gossip-plugin.ts';
-import { idleLab } from '#testing/app/idle-lab.ts';
+import { idleLab, settled } from '#testing/app/idle-lab.ts';
 
 test('a run’s provenance lasts until its scenario changes, and Undo brings it back', async () => {
   const { scenario } = assemble(gossipPlugin, {});
@@ -22,7 +22,8 @@ test('a run’s provenance lasts until its scenario changes, and Undo brings it 
   expect(titleNow()).toBe('A test');
   await run.restartFrom({ ...scenario, seed: 2 });
   expect(titleNow()).toBeUndefined();
-  run.undo();
+  lab.undo();
+  await settled(lab);
   expect(titleNow()).toBe('A test');
 });
 

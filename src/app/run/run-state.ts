@@ -24,14 +24,14 @@ export type Selection =
   | { readonly type: 'operation'; readonly op: OpId }
   | null;
 
-/** A position for undo and redo. Restoring it truncates the branches to their earlier lengths. */
-export type Waypoint = Pick<
+/** A run and a position in it, without what follows from them. */
+export type RunView = Pick<
   RunState,
-  'branches' | 'branch' | 'length' | 'cursor' | 'time' | 'scenarioId' | 'original' | 'about' | 'provenance' | 'property'
-> & {
-  /** Brings back the conclusion, or whatever else the screen showed in place of the round. */
-  readonly restoreNarration?: (() => void) | undefined;
-};
+  'branches' | 'branch' | 'cursor' | 'time' | 'scenarioId' | 'original' | 'about' | 'provenance' | 'property'
+>;
+
+/** After an `edit` it is still the user's run. Another run can `replace` it as a step of Undo, or `open` by itself. */
+export type RunChange = 'edit' | 'replace' | 'open';
 
 /** A scenario as it was opened, before the user changed its size, rules or settings. */
 export interface Original {
@@ -77,10 +77,6 @@ export interface RunState {
   /** Incremented whenever a background check updates the columns of earlier moments. */
   readonly checkRevision: number;
   readonly selection: Selection;
-  /** Where Undo and Redo go. The nearest comes last. */
-  readonly waypoints: Readonly<Record<'past' | 'future', readonly Waypoint[]>>;
-  readonly undoable: number;
-  readonly redoable: number;
   readonly host: {
     readonly kind: 'workers' | 'in-place';
     readonly reason: Fallback['why'] | null;
@@ -94,6 +90,10 @@ export interface RunState {
 
 /** Notifications about a run that are not visible in its store. */
 export interface RunEvents {
+  /** A change follows, to which Undo or Back can return. */
+  willChange(change: RunChange): void;
+  /** The run has changed in another way than by the passing of time. */
+  changed(change: RunChange): void;
   /** Another run has replaced this one. `before` is the previous scenario. */
   replaced(before: Scenario): void;
   /** The workers were lost, and the nodes now run on the main thread. */

@@ -8,7 +8,6 @@ import { draftsOf } from '#app/screen/drafts.ts';
 import { keepPreferences, storedPreferences } from '#app/screen/preferences.ts';
 import { openFirstRun } from '#app/site/address/first-run.ts';
 import { completeChange } from '#app/site/address/history.ts';
-import { resumeRemarks } from '#app/site/address/remarks-entry.ts';
 import { parsePageAddress, type PagePath } from '#app/site/address/site-address.ts';
 import { subjectInAddress } from '#app/site/address/subject-in-address.ts';
 import { syncAddress } from '#app/site/address/sync-address.ts';
@@ -163,8 +162,7 @@ export class FakeTab {
     completeChange(draftsOf(lab), isReload);
     const page = parsePageAddress(location.hash, PAGES, plugins);
     if (page !== null) lab.screen.store.setState({ page, dialog: page });
-    const isOpened = await openFirstRun(lab, plugins);
-    await resumeRemarks(lab, plugins);
+    const isOpened = await openFirstRun(lab, plugins, isReload);
     await settled(lab);
     keepPreferences(lab.screen);
     this.running.stopSyncing = syncAddress(lab, plugins, PAGES, { address: isOpened ? 'opened' : 'failed' });

@@ -2,7 +2,7 @@
 import type { Lab } from '#app/lab.ts';
 import { handoutOf, type Handout, type Remark } from '#app/play/handout.ts';
 import { startWriting, writeHere } from '#app/play/remarks/author.ts';
-import { followerOf } from '#app/play/remarks/follow.ts';
+import { placingOf } from '#app/play/remarks/placing.ts';
 import { controllerOf } from '#app/play/stepping/controller.ts';
 import { NEWEST_FORMAT } from '#app/share/format.ts';
 import { openFileText } from '#app/site/address/address.ts';
@@ -52,7 +52,7 @@ export async function writeRemarks(
 /** The handout, once its remarks have followed the latest change. */
 export async function settledHandout(lab: Lab): Promise<Handout> {
   await readView(lab);
-  await followerOf(lab).moving;
+  await placingOf(lab).done;
   return handoutOf(lab).getState()!;
 }
 

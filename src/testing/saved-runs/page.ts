@@ -1,6 +1,7 @@
 /** A lab with just enough of a browser around it to open links and files in Node. */
 import { onTestFinished, vi } from 'vitest';
 import { sharedRun } from '#app/site/address/address.ts';
+import { connectWork } from '#app/site/address/connect-work.ts';
 import { fileOfPair } from '#app/play/compare/address.ts';
 import { comparisonOf } from '#app/play/compare/comparison-status.ts';
 import { placementLesson, placementLessonLink } from '#app/learn/course/placement-status.ts';
@@ -31,6 +32,7 @@ export async function labInFakePage(hash = '', storage = new Map<string, string>
   placementLesson.setState(null, true);
   const first = await plugins[0]!.load();
   const lab = await idleLab(first, first.scenarios[0]!.scenario);
+  connectWork(lab, SOURCES);
   onTestFinished(async () => {
     lab.pause();
     await settled(lab);

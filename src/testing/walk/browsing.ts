@@ -25,7 +25,10 @@ async function viewOfReceiver({ controller, state: { branch } }: Walker, sent: S
 
 /** An introduction that the visitor has only watched starts again, or gives way to a story. */
 function isOnlyWatching({ state, controller }: Walker): boolean {
-  return !isWorthKeeping(state, controller.activity);
+  return !isWorthKeeping(
+    state.branches.map(({ script }) => script),
+    controller.activity,
+  );
 }
 
 function mayHaveFailed({ model, tab }: Walker): boolean {

@@ -2,6 +2,7 @@
 import type { Lab } from '#app/lab.ts';
 import { controllerOf, type Controller } from '#app/play/stepping/controller.ts';
 import { linkTo, openFragment } from '#app/site/address/address.ts';
+import { connectWork } from '#app/site/address/connect-work.ts';
 import type { LabState } from '#app/state.ts';
 import { plugins } from '#protocols/index.ts';
 import raft from '#protocols/raft/index.ts';
@@ -23,6 +24,7 @@ export function pick<T>(items: readonly T[], option: number): T | undefined {
 
 export async function openLab(fragment: string, isOwn = false): Promise<Lab> {
   const lab = await idleLab(raft, raft.scenarios[0]!.scenario);
+  connectWork(lab, plugins);
   await openFragment(lab, plugins, fragment, isOwn);
   return lab;
 }

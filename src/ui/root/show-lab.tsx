@@ -11,7 +11,6 @@ import { keepPreferences } from '#app/screen/preferences.ts';
 import { waitUntil } from '#app/screen/wait-until.ts';
 import { openFirstRun } from '#app/site/address/first-run.ts';
 import { completeChange } from '#app/site/address/history.ts';
-import { resumeRemarks } from '#app/site/address/remarks-entry.ts';
 import { syncAddress } from '#app/site/address/sync-address.ts';
 import type { LabState } from '#app/state.ts';
 import type { PluginSource } from '#model/plugin.ts';
@@ -44,7 +43,8 @@ export async function showLab(
   reveal: () => void,
 ): Promise<void> {
   const [navigation] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];
-  completeChange(draftsOf(lab), navigation?.type === 'reload');
+  const isReload = navigation?.type === 'reload';
+  completeChange(draftsOf(lab), isReload);
   const { hash } = location;
   const { embedded } = lab.store.getState();
   let isRendered = false;
@@ -69,8 +69,7 @@ export async function showLab(
   void waitUntil(lab.store, isReplaying)
     .then(() => sleep(/[#&]r=/.test(hash) ? LONG_HANDOUT_REPLAY_MS : LONG_REPLAY_MS))
     .then(() => isReplaying(lab.store.getState()) && render());
-  const isOpened = await openFirstRun(lab, plugins);
-  if (!embedded) await resumeRemarks(lab, plugins);
+  const isOpened = await openFirstRun(lab, plugins, isReload);
   // The queue keeps a run that plays by itself from moving before it can be seen.
   await lab.screen.queue(async () => {
     if (!isRendered) await Promise.race([preloadParts(lab), sleep(MAX_WAIT_FOR_PARTS_MS)]);

@@ -33,8 +33,7 @@ export abstract class GuideBase {
   acting = false;
   /** The number of manual choices that the guide knows about. Any others were made by the user. */
   protected known: number;
-  /** The first moment of the run. It changes when another run is opened. */
-  protected beginning: Moment;
+  protected runId: string;
   /** The run as it was opened. */
   protected begun: GuidedTrace;
   /** The first event of the latest detour that began at a stop. */
@@ -46,7 +45,7 @@ export abstract class GuideBase {
     this.options = options;
     this.begun = { trace: lab.trace(), until: options.until };
     this.known = this.branch.script.length;
-    this.beginning = this.branch.moments[0]!;
+    this.runId = this.branch.runId;
   }
 
   /** Resolves once the upcoming stops are known. */
@@ -169,17 +168,17 @@ export abstract class GuideBase {
     } finally {
       this.acting = false;
       this.known = this.branch.script.length;
-      this.beginning = this.branch.moments[0]!;
+      this.runId = this.branch.runId;
     }
   }
 
   protected show(shown: GuideDisplay, seq = this.cursor): void {
-    const { branch, undoable } = this.lab.store.getState();
+    const { branch, markId } = this.lab.store.getState();
     const { progress } = this;
-    this.beginning = branch.moments[0]!;
+    this.runId = branch.runId;
     this.known = branch.script.length;
-    const run = { beginning: this.beginning, trace: this.lab.trace() };
-    this.marks.add({ moment: branch.moments[seq]!, run, undoable, progress, shown }, branch);
+    const run = { runId: this.runId, trace: this.lab.trace() };
+    this.marks.add({ moment: branch.moments[seq]!, run, markId, progress, shown }, branch);
     this.store.setState({ ...shown, offers: [] });
   }
 

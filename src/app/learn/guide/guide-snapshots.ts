@@ -11,9 +11,9 @@ import { rankOf, type Rank } from './steps.ts';
 export interface GuideSnapshot {
   readonly moment: Moment;
   /** The run at that time. A task can replace it with another, and then going back has to replay it. */
-  readonly run: { readonly beginning: Moment; readonly trace: Trace };
-  /** The number of actions that could be undone then. */
-  readonly undoable: number;
+  readonly run: { readonly runId: string; readonly trace: Trace };
+  /** The latest mark of Undo at that time. */
+  readonly markId: number;
   readonly progress: Progress;
   readonly shown: GuideDisplay;
 }
@@ -25,16 +25,18 @@ export function progressAt({ progress }: GuideSnapshot, cursor: number): Progres
 }
 
 /** Shows the snapshot's moment again, and undoes what was done since. */
-export async function returnTo(lab: Lab, { moment, run, undoable }: GuideSnapshot): Promise<void> {
-  const { branch, plugin, scenarioId, waypoints } = lab.store.getState();
+export async function returnTo(lab: Lab, { moment, run, markId }: GuideSnapshot): Promise<void> {
+  const { branch, plugin, scenarioId } = lab.store.getState();
   const position = moment.world.seq;
-  if (run.beginning !== branch.moments[0]) {
+  if (run.runId !== branch.runId) {
     await lab.openShared(plugin, { trace: run.trace, position, checksum: null }, scenarioId);
     return;
   }
   // After a reload, actions from before the snapshot can be undone too, and those must stay.
-  for (const { branch: then, length } of waypoints.past.slice(undoable))
-    if (then.moments[0] === run.beginning && length > position) lab.undo();
+  for (const { id, viewpoints } of lab.screen.work.record.past) {
+    const { runId, length } = viewpoints[0]!.positions[0]!;
+    if (id > markId && runId === run.runId && length >= position) lab.undo();
+  }
   lab.seek(position);
   await lab.screen.queue(async () => undefined);
 }
@@ -65,7 +67,7 @@ export class GuideSnapshots {
   /** Forgets later snapshots, those of other branches of this run, and those of moments that were undone. */
   add(mark: GuideSnapshot, branch: Branch): void {
     const kept = this.upTo(rankOf(mark.progress) - 1).filter(
-      (other) => other.run.beginning !== branch.moments[0] || isOn(branch, other),
+      (other) => other.run.runId !== branch.runId || isOn(branch, other),
     );
     this.marks = [...kept, mark];
   }
@@ -76,12 +78,12 @@ export class GuideSnapshots {
 
   /** After `returnTo`: forgets what came after `mark`, and moves the snapshots to the replayed run if there is one. */
   rewind(mark: GuideSnapshot, branch: Branch): void {
-    const beginning = branch.moments[0]!;
+    const { runId } = branch;
     const earlier = this.upTo(rankOf(mark.progress) - 1);
     this.marks = [...earlier, mark].map((one) =>
-      one.run.beginning === beginning || one.run.beginning !== mark.run.beginning
+      one.run.runId === runId || one.run.runId !== mark.run.runId
         ? one
-        : { ...one, moment: branch.moments[one.moment.world.seq]!, run: { ...one.run, beginning }, undoable: 0 },
+        : { ...one, moment: branch.moments[one.moment.world.seq]!, run: { ...one.run, runId }, markId: 0 },
     );
   }
 }

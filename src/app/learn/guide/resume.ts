@@ -133,10 +133,10 @@ function at({ branch }: Here, cursor: number): Here {
   return { branch, cursor };
 }
 
-function markAt({ branch }: Here, seq: number): Pick<GuideSnapshot, 'moment' | 'run' | 'undoable'> {
+function markAt({ branch }: Here, seq: number): Pick<GuideSnapshot, 'moment' | 'run' | 'markId'> {
   const { moments, scenario, script } = branch;
   const trace: Trace = { version: 1, scenario, script: [...script], length: moments.length - 1 };
-  return { moment: moments[seq]!, run: { beginning: moments[0]!, trace }, undoable: 0 };
+  return { moment: moments[seq]!, run: { runId: branch.runId, trace }, markId: 0 };
 }
 
 function ahead(guide: Guide, { branch }: Here, from: number, { task, on }: Progress, until: Millis): Promise<Forecast> {

@@ -8,7 +8,8 @@ import type { Bookmark } from '#app/play/stepping/modes.ts';
 import { beatsIn } from '#app/play/stepping/round-at.ts';
 import type { Branch } from '#app/run/branch.ts';
 import { decodeLink } from '#app/share/codec.ts';
-import { momentOf, type LabState } from '#app/state.ts';
+import { momentOf } from '#app/state.ts';
+import type { Version } from '#app/work/workspace.ts';
 import { fail } from '#base/assert.ts';
 import { cachedPerObject } from '#base/maps.ts';
 import type { PluginSource } from '#model/plugin.ts';
@@ -30,9 +31,9 @@ export interface Visit {
 export const visitOf = cachedPerObject((_lab: Lab) => createStore<Visit | null>(() => null));
 
 /** A visit lasts as long as Undo would lead back, so it outlives the user's own changes to the stored run. */
-export function isVisiting({ from }: Visit, { branch, waypoints }: LabState): boolean {
-  const isOwn = ({ moments }: Branch): boolean => moments[0] === from.run.branch.moments[0];
-  return !isOwn(branch) && waypoints.past.some((waypoint) => isOwn(waypoint.branch));
+export function isVisiting({ from }: Visit, { screen: { work } }: Lab): boolean {
+  const isOwn = ({ viewpoints }: Version): boolean => viewpoints[0]!.entry === from.record.viewpoints[0]!.entry;
+  return !isOwn(work.record) && work.record.past.some(isOwn);
 }
 
 export async function visitViolation(
@@ -47,7 +48,7 @@ export async function visitViolation(
   const controller = controllerOf(lab);
   const earlier = visitOf(lab).getState();
   const left = controller.interrupt();
-  const from = earlier !== null && isVisiting(earlier, left.run) ? earlier.from : left;
+  const from = earlier !== null && isVisiting(earlier, lab) ? earlier.from : left;
   const run = withOldCodeKept(asFinding(opened.plugin, { ...opened.shared, position: 0 }));
   await lab.openShared(opened.plugin, run, null, true);
   const { branch, language } = lab.store.getState();

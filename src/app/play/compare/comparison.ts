@@ -1,6 +1,6 @@
 /**
  * Two labs on one screen, from *Compare with* until the user keeps one of them. A is the page's original lab.
- * `Lab.paired` applies steps, faults and undo to both. The differences are computed by the same code as in the
+ * `Lab.paired` applies steps and faults to both. The differences are computed by the same code as in the
  * `compare` command.
  */
 import { createStore, type StoreApi } from 'zustand/vanilla';
@@ -10,6 +10,7 @@ import { controllerOf } from '#app/play/stepping/controller.ts';
 import { findDifference } from '#app/share/scenario-difference.ts';
 import { whyOf } from '#app/play/stepping/why-state.ts';
 import type { TimelineState } from '#app/screen/timeline.ts';
+import { withEntry } from '#app/work/workspace.ts';
 import type { Millis } from '#model/protocol.ts';
 import { print } from '#model/text.ts';
 import { setupAfter } from './changed-setup.ts';
@@ -81,7 +82,6 @@ export class Comparison {
   }));
   private readonly runs: PairedRuns;
   private readonly ends: readonly (() => void)[];
-  private isReplacing = false;
 
   /** `ended` is called once, when the comparison ends. */
   constructor(labs: Pair<Lab>, ended: () => void) {
@@ -112,6 +112,7 @@ export class Comparison {
       ...labs.map(({ storyEnd }) => storyEnd.subscribe((end) => end === null && this.reopen())),
       labs[1].storyEnd.subscribe((end) => end !== null && this.conclude()),
       joinTimelines(timelines),
+      this.followWork(),
       controllerOf(labs[0]).store.subscribe(({ activity }) => 'player' in activity && this.end()),
       ended,
     ];
@@ -122,7 +123,9 @@ export class Comparison {
   }
 
   setLocked(locked: boolean): void {
+    const { work } = this.labs[0].screen;
     this.store.setState({ locked });
+    work.commit(withEntry(work.record.workspace, { ...work.entry, isUnlocked: !locked }));
   }
 
   activate(side: Side): void {
@@ -144,31 +147,22 @@ export class Comparison {
     return this.runs.show(events, time);
   }
 
-  /** Runs a task that may open another run in A without ending the comparison. Call only from the screen's queue. */
-  async replacing<T>(task: () => Promise<T>): Promise<T> {
-    this.isReplacing = true;
-    try {
-      return await task();
-    } finally {
-      this.isReplacing = false;
-    }
-  }
-
   /** Restarts both scenarios, discarding manual actions. */
   restart(): Promise<void> {
+    const { work } = this.labs[0].screen;
     const restartBoth = async (): Promise<void> => {
       for (const { run } of this.labs) {
         const { branch, original } = run.store.getState();
-        await this.replacing(() => run.restartFrom(branch.scenario, original));
+        await run.restartFrom(branch.scenario, original);
       }
     };
-    return this.act(() => this.runs.recorded(restartBoth));
+    return this.act(() => work.asOneStep(restartBoth));
   }
 
   /** Ends the comparison and continues with the given run. */
   keep(side: Side): Promise<void> {
     const [a, b] = this.labs;
-    return this.act(async () => {
+    const keepOne = async (): Promise<void> => {
       const { plugin, branch, cursor, time } = b.store.getState();
       const trace = b.trace();
       this.end();
@@ -182,7 +176,8 @@ export class Comparison {
       if (own === undefined) await a.run.openShared(plugin, { trace, position: cursor, checksum: null }, source, true);
       else a.run.openBranch(own.id);
       if (a.store.getState().time !== time) await a.run.reach(time);
-    });
+    };
+    return this.act(() => a.screen.work.asOneStep(keepOne));
   }
 
   /** Call only from the screen's queue, so that none of B's nodes is running. */
@@ -190,6 +185,8 @@ export class Comparison {
     for (const lab of this.labs) lab.paired = null;
     for (const end of this.ends) end();
     this.labs[1].dispose();
+    const { work } = this.labs[0].screen;
+    if (work.entry.runs.length > 1) work.changed('edit');
   }
 
   private act(task: () => Promise<void>): Promise<void> {
@@ -225,14 +222,24 @@ export class Comparison {
     return finding;
   }
 
+  /** The comparison ends when something else is opened, or when Undo returns to a single run. Undo leaves the lock alone. */
+  private followWork(): () => void {
+    const { work } = this.labs[0].screen;
+    let shown = work.entry;
+    return work.store.subscribe(() => {
+      const before = shown;
+      shown = work.entry;
+      const { locked } = this.store.getState();
+      if (shown.runs.length < before.runs.length) this.end();
+      else if (shown.runs.length < 2 || locked !== (shown.isUnlocked ?? false)) return;
+      else if (shown.id === before.id && before.runs.length > 1) this.setLocked(locked);
+      else this.store.setState({ locked: !locked });
+    });
+  }
+
   private watch(lab: Lab): () => void {
-    // The first moments of the runs that this side has shown. Undo returns to them after a change of rules.
-    const compared = new WeakSet([lab.store.getState().branches[0]!.moments[0]!]);
     return lab.store.subscribe((state, before) => {
-      const first = state.branches[0]!.moments[0]!;
-      if (this.isReplacing) compared.add(first);
-      if (lab === this.labs[0] && !compared.has(first)) this.end();
-      else if (state.branch !== before.branch || state.cursor !== before.cursor) this.reopen();
+      if (state.branch !== before.branch || state.cursor !== before.cursor) this.reopen();
       else if (state.language !== before.language) this.conclude();
     });
   }

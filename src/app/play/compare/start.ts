@@ -20,14 +20,24 @@ export async function openBeside(
   plugin: ProtocolPlugin,
   shared: Shared,
 ): Promise<{ readonly comparison: Comparison; readonly loadError: LoadError | null }> {
-  const status = comparisonOf(lab);
-  controllerOf(lab).interrupt();
-  status.getState()?.end();
-  const second = new Lab(lab.run.workers.openHost, plugin, shared.trace.scenario, {}, lab.screen);
+  const second = addSecondLab(lab);
   const loadError = await second.run.openShared(plugin, shared, null);
+  return { comparison: pairLabs(lab, second), loadError };
+}
+
+/** The new lab has a stand-in for its run. */
+export function addSecondLab(lab: Lab): Lab {
+  const { plugin, branch } = lab.store.getState();
+  controllerOf(lab).interrupt();
+  comparisonOf(lab).getState()?.end();
+  return new Lab(lab.run.workers.openHost, plugin, branch.scenario, {}, lab.screen);
+}
+
+export function pairLabs(lab: Lab, second: Lab): Comparison {
+  const status = comparisonOf(lab);
   const comparison = new Comparison([lab, second], () => status.setState(null, true));
   status.setState(comparison, true);
-  return { comparison, loadError };
+  return comparison;
 }
 
 /**
@@ -38,6 +48,7 @@ export function compareWith(lab: Lab, other: Setup | Branch): Promise<void> {
   const task = async (): Promise<void> => {
     const { branch, cursor, time, language } = lab.store.getState();
     const shared = 'moments' in other ? atStart(traceOf(other)) : await repeatOn(branch, other);
+    lab.run.remember();
     const { comparison } = await openBeside(lab, other.plugin, shared);
     const isSame = other.plugin === branch.plugin;
     const { drawers } = lab.screen;

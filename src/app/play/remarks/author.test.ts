@@ -110,17 +110,43 @@ describe('after a change, remarks follow their moments, and Undo puts them back 
   });
 });
 
-test('undoing a click keeps the text of its remarks, and Redo places them again', async () => {
+test('Undo takes back a typed remark and then the click, and Redo brings back both', async () => {
   const lab = await openLab('#/raft/election-and-write');
   await writeRemarks(lab, [['Conclusion', 'Calm.']]);
   await lab.choose(parse('crash n1'));
-  writeHere(lab, 'Gone.');
+  for (const text of ['G', 'Gone', 'Gone.']) writeHere(lab, text);
   const written = await linesOf(lab);
   expect(await outline(lab)).toEqual(['Conclusion: Calm.', 'Crash: Gone.']);
   lab.undo();
-  expect(await outline(lab)).toEqual(['Conclusion: Calm.', 'Unplaced: Gone.']);
+  expect([await outline(lab), lab.store.getState().branch.script.length]).toEqual([['Conclusion: Calm.'], 1]);
+  lab.undo();
+  expect([await outline(lab), lab.store.getState().branch.script.length]).toEqual([['Conclusion: Calm.'], 0]);
+  expect(remarkOnScreen(lab)).toBe('Calm.');
+  lab.redo();
   lab.redo();
   expect(await linesOf(lab)).toEqual(written);
+});
+
+test('Undo brings back a removed run, with its remarks', async () => {
+  const lab = await openForm(TWO_RUNS);
+  startWriting(lab);
+  const lines = await linesOf(lab);
+  removeRun(lab, 0);
+  await goToRun(lab, 0);
+  lab.undo();
+  expect([(await settledHandout(lab)).runs.length, await linesOf(lab)]).toEqual([2, lines]);
+});
+
+test('a presenter can undo their own experiment, but none of the author’s changes', async () => {
+  const lab = await writeAboutCrash();
+  const lines = await linesOf(lab);
+  await goToRun(lab, 0);
+  lab.screen.store.setState({ presenting: true });
+  await lab.choose(parse('crash n2'));
+  expect(lab.store.getState().undoable).toBe(1);
+  lab.undo();
+  lab.undo();
+  expect([await linesOf(lab), lab.store.getState().branch.script]).toEqual([lines, []]);
 });
 
 test('another number of servers keeps the author at their remark', async () => {

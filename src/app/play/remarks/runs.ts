@@ -1,87 +1,43 @@
-/** Changes a handout, and replays its runs off screen, so that looking for a moment gives nothing away. */
+/** Changes a handout's runs, and replays them off screen, so that looking for a moment gives nothing away. */
 import type { Lab } from '#app/lab.ts';
-import { handoutOf, runIds, versionOf, type Handout, type HandoutRun, type Remark } from '#app/play/handout.ts';
-import { controllerOf } from '#app/play/stepping/controller.ts';
-import { cutAfter, type Branch } from '#app/run/branch.ts';
+import { handoutOf, type HandoutRun, type Remark } from '#app/play/handout.ts';
+import type { Branch } from '#app/run/branch.ts';
 import { replayInSlices } from '#app/run/replay-in-slices.ts';
-import type { Original } from '#app/run/run-state.ts';
-import { playOn } from '#app/run/simulate.ts';
-import type { Shared } from '#app/share/shared.ts';
-import { signature } from '#app/share/signature.ts';
+import { recordBranch } from '#app/work/stored-run.ts';
+import { findEntry, recordingOf, withEntry } from '#app/work/workspace.ts';
 import type { Trace } from '#model/trace.ts';
-import { findPlace, inReadingOrder } from './places.ts';
-
-let lastRunId = 0;
-
-export function newRunId(): number {
-  return ++lastRunId;
-}
-
-/** Null closes the handout. */
-export function setHandout(lab: Lab, handout: Handout | null): void {
-  handoutOf(lab).setState(handout, true);
-  controllerOf(lab).refresh();
-}
-
-export function updateHandout(lab: Lab, change: Partial<Handout>): void {
-  setHandout(lab, { ...handoutOf(lab).getState()!, ...change });
-}
+import { inReadingOrder } from './places.ts';
 
 /** Returns undefined if the run has been removed, or its handout closed. */
-export function findRun(lab: Lab, id: number): HandoutRun | undefined {
+export function findRun(lab: Lab, id: string): HandoutRun | undefined {
   const runs = handoutOf(lab).getState()?.runs;
   return runs?.find((run) => run.id === id);
 }
 
-export function updateRun(lab: Lab, id: number, change: Partial<HandoutRun>): void {
-  const old = findRun(lab, id);
-  if (old === undefined) return;
-  const changed = { ...old, ...change, remarks: inReadingOrder(change.remarks ?? old.remarks) };
-  const { runs } = handoutOf(lab).getState()!;
-  updateHandout(lab, { runs: runs.with(runs.indexOf(old), changed) });
+/** The saved run must contain the remarks' events. If it does not, they come from `longer`, a copy of the run. */
+export function setRemarks(lab: Lab, id: string, remarks: readonly Remark[], longer?: () => Branch): void {
+  const { work } = lab.screen;
+  const { workspace } = work.record;
+  const entry = findEntry(workspace, id)!;
+  const { length } = recordingOf(entry).trace;
+  let { runs } = entry;
+  if (longer !== undefined && remarks.some(({ place }) => place && place.to > length)) {
+    const copy = longer();
+    const recording = recordBranch(copy);
+    const { branches, branchId } = runs[0]!;
+    const extended = branches.map((branch) => (branch.id === branchId ? { ...branch, recording } : branch));
+    runs = runs.with(0, { ...runs[0]!, branches: extended });
+    copies.set(recording.trace, Promise.resolve(copy));
+  }
+  work.commit(withEntry(workspace, { ...entry, runs, remarks: inReadingOrder(remarks) }));
 }
 
-/** Records that this branch shows the run. */
-export function markShown(id: number, original: Original, branch: Branch): Pick<HandoutRun, 'shown'> {
-  runIds.set(original, id);
-  return { shown: { original, version: versionOf(branch) } };
-}
-
-const copies = new WeakMap<Shared, Promise<Branch>>();
+/** Marks keep earlier recordings alive, so `placing.ts` deletes their copies. */
+export const copies = new WeakMap<Trace, Promise<Branch>>();
 
 /** A private copy of the run, which may be simulated further. */
 export function copyOf({ plugin, shared }: Pick<HandoutRun, 'plugin' | 'shared'>): Promise<Branch> {
-  const copy = copies.get(shared) ?? replayInSlices(plugin, shared, () => {}).then(({ branch }) => branch);
-  copies.set(shared, copy);
+  const copy = copies.get(shared.trace) ?? replayInSlices(plugin, shared, () => {}).then(({ branch }) => branch);
+  copies.set(shared.trace, copy);
   return copy;
-}
-
-/** Freezes the run on screen, whose columns grow in place. It is simulated at least up to event `last`. */
-export function captureRun(lab: Lab, id: number, last = 0): Pick<HandoutRun, 'plugin' | 'shared' | 'shown'> {
-  const { plugin, branch, original, provenance } = lab.store.getState();
-  const copy = playOn(cutAfter(branch, branch.moments.length - 1), Infinity, last);
-  return { plugin, shared: shareCopy(copy, { provenance }), ...markShown(id, original, branch) };
-}
-
-/** The saved form of a private copy, as far as it has been simulated. */
-export function shareCopy(copy: Branch, rest: Pick<Shared, 'provenance'>): Shared {
-  const { scenario, script, moments } = copy;
-  const trace: Trace = { version: 1, scenario, script, length: moments.length - 1 };
-  const shared = { ...rest, trace, position: 0, checksum: signature(moments.at(-1)!.world) };
-  copies.set(shared, Promise.resolve(copy));
-  return shared;
-}
-
-/** Finds the places of the remarks that came from a link or a file. */
-export async function placeRemarks(lab: Lab, run: HandoutRun): Promise<void> {
-  const placed = new Map<Remark, Remark>();
-  for (const remark of run.remarks.filter(({ place }) => place === undefined))
-    placed.set(remark, { ...remark, place: await findPlace(await copyOf(run), remark.where) });
-  if (placed.size > 0) replaceRemarks(lab, run.id, placed);
-}
-
-/** Remarks that the author has rewritten in the meantime stay as they are. */
-export function replaceRemarks(lab: Lab, id: number, replacements: ReadonlyMap<Remark, Remark>): void {
-  const remarks = findRun(lab, id)?.remarks.map((remark) => replacements.get(remark) ?? remark);
-  if (remarks !== undefined) updateRun(lab, id, { remarks });
 }

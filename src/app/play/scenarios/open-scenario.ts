@@ -85,7 +85,8 @@ function isRestart(lab: Lab, { id, scenario }: ScenarioPreset): boolean {
   } = state;
   const isSame = original.scenarioId === id && original.scenario.protocol === scenario.protocol;
   const hasBegun = moments.at(-1)!.world.now > 0 || script.length > 0 || state.undoable > 0;
-  return isSame && hasBegun && isWorthKeeping(state, controllerOf(lab).activity);
+  const scripts = state.branches.map((branch) => branch.script);
+  return isSame && hasBegun && isWorthKeeping(scripts, controllerOf(lab).activity);
 }
 
 /** Opens a scenario that the user has typed, paused and with its nodes running. */

@@ -47,14 +47,15 @@ export function showMe(
 function leaveRun(lab: Lab): () => Promise<unknown> {
   const { run, screen } = lab;
   const controller = controllerOf(lab);
+  const { branchId, cursor, time } = lab.store.getState();
+  const { showsConclusion } = controller;
   const left = controller.interrupt();
   if (left.activity.kind !== 'free') return () => controller.returnTo(left);
-  const { branchId, cursor, time } = left.run;
   const task = async (): Promise<void> => {
     run.openBranch(branchId);
     run.seek(cursor);
     if (time < run.nextEvent()) await run.reach(time);
-    controller.setConcluded(left.isConcluded);
+    controller.setConcluded(showsConclusion);
   };
   return () => screen.act(run, task, undefined);
 }

@@ -2,7 +2,7 @@
  * The modes of the run screen. The players are imported as types, so each is loaded only when it is needed.
  *
  * Players do not know the controller; `app/learn/open` creates them and enters their mode. When a run leaves the
- * screen, the controller keeps it with its player as a `Bookmark`, which Undo or a subject's tab restores. A witness
+ * screen, the controller keeps its player, which comes back with the run through Undo, Back or a subject's tab. A witness
  * belongs to its branch and a comparison to the screen, so those two modes are derived.
  *
  * `Controller.isFreePlay` is the only definition of free play. It includes a guide that the reader has finished or
@@ -17,8 +17,8 @@ import type { LessonPlayer } from '#app/learn/course/lesson-player.ts';
 import type { ExercisePlayer } from '#app/learn/exercises/exercise-player.ts';
 import type { GuidePlayer } from '#app/learn/guide/guide-player.ts';
 import type { ShownWitness } from '#app/play/ask/shown-witness.ts';
-import type { RunState } from '#app/state.ts';
 import type { Guide } from '#model/story/guide.ts';
+import type { Trace } from '#model/trace.ts';
 
 export type Mode =
   | { readonly kind: 'free' }
@@ -45,8 +45,8 @@ export function isIntroduction(mode: Mode): boolean {
 }
 
 /** An introduction that the visitor has only watched gives way to the first story. Any other run is theirs. */
-export function isWorthKeeping({ branches }: Pick<RunState, 'branches'>, activity: Activity): boolean {
-  return !isIntroduction(activity) || branches.some(({ script }) => script.length > 0);
+export function isWorthKeeping(scripts: readonly Trace['script'][], activity: Activity): boolean {
+  return !isIntroduction(activity) || scripts.some(({ length }) => length > 0);
 }
 
 export interface TourPlayer extends Pick<GuidePlayer, 'store' | 'attach' | 'showHow' | 'end'> {

@@ -97,7 +97,7 @@ export async function previousRound(modes: Modes): Promise<void> {
     const from = Math.max(cursor, playing ?? 0);
     if (player?.isAtCaption === true && from === cursor) {
       const earlier = player.marks.upTo(player.rank - 1).at(-1);
-      const isInPast = earlier?.run.beginning === branch.moments[0] && earlier!.moment.world.seq < cursor;
+      const isInPast = earlier?.run.runId === branch.runId && earlier!.moment.world.seq < cursor;
       if (!isInPast || earlier!.shown.phase === 'task') return earlier;
     }
     const to = last?.round.to ?? pressBefore(foldingOf(modes, reading), from);

@@ -8,7 +8,8 @@ import { endAfterPlan, TYPED_MARGIN_MS } from '#model/plan-lines.ts';
 const COMPARED_MS = 10_000;
 
 /** Adds a note to the scenario file that has just opened, if the current code changes its run. */
-export async function noteCorrectedRun({ run: { store } }: Lab, former: FormerCode): Promise<void> {
+export async function noteCorrectedRun({ run }: Lab, former: FormerCode): Promise<void> {
+  const { store } = run;
   const { plugin, provenance } = store.getState();
   const until = endAfterPlan(former.current, COMPARED_MS, TYPED_MARGIN_MS);
   const comparing = comparingWithFormerCode(plugin, former, former.current, until);
@@ -18,5 +19,5 @@ export async function noteCorrectedRun({ run: { store } }: Lab, former: FormerCo
     await pause();
     if (store.getState().provenance !== provenance) return;
   }
-  if (next.value) store.setState({ provenance: { ...provenance, correctedFormat: former.format } });
+  if (next.value) run.describe({ provenance: { ...provenance, correctedFormat: former.format } });
 }

@@ -53,7 +53,7 @@ export function delayOfEdit(now = Date.now()): number {
 }
 
 /** Call this before the address changes to `to`, or has to wait. The user may leave or reload before it takes effect. */
-export function recordChange(drafts: Drafts, to: Change['to'], isWritten: boolean): void {
+function recordChange(drafts: Drafts, to: Change['to'], isWritten: boolean): void {
   drafts.set(DRAFT, { from: location.hash, to, isWritten } satisfies Change);
 }
 

@@ -1,62 +1,40 @@
-/** What a reload, Back and another link do to a run's branches and to the latest action. */
-import { expect, onTestFinished, test, vi } from 'vitest';
+/**
+ * What a reload, Back, another link and failing storage do to a run, its branches and its Undo.
+ * @module-tag slow
+ */
+import { expect, test } from 'vitest';
 import type { Lab } from '#app/lab.ts';
-import { changeRun } from '#app/play/compare/change-run.ts';
-import { isPrivate, markPrivate } from '#app/run/private-settings.ts';
-import { draftsOf } from '#app/screen/drafts.ts';
+import { changeRun, changeSteps } from '#app/play/compare/change-run.ts';
+import { comparisonOf } from '#app/play/compare/comparison-status.ts';
+import { compareWith } from '#app/play/compare/start.ts';
+import { stepsOf } from '#app/play/repeat/step-list.ts';
+import { controllerOf } from '#app/play/stepping/controller.ts';
+import { markPrivate } from '#app/run/private-settings.ts';
 import { signature } from '#app/share/signature.ts';
 import { parse, print } from '#model/text.ts';
 import balancer from '#protocols/balancer/index.ts';
-import { eventually } from '#testing/vitest/eventually.ts';
-import { idleLab, settled } from '#testing/app/idle-lab.ts';
+import { plugins } from '#protocols/index.ts';
+import { openFakeTab, type FakeTab } from '#testing/app/fake-tab.ts';
+import { stepTo } from '#testing/app/remarks.ts';
 import { linkTo } from '#testing/app/run-links.ts';
-import { labInFakePage, SOURCES } from '#testing/saved-runs/page.ts';
+import { readView } from '#testing/walk/view.ts';
 import { linkTo as linkToScreen } from './address.ts';
-import { earlierRunOf } from './earlier-runs.ts';
-import { openFirstRun } from './first-run.ts';
-import { completeChange } from './history.ts';
-import { syncAddress } from './sync-address.ts';
+import { openSubject } from './open-subject.ts';
 
-/** Opens a run of 60 events in a tab with a history. */
-async function openTab() {
-  const link = await linkTo({ length: 60 });
-  const first = await labInFakePage(link.slice(link.indexOf('#')));
-  const history = {
-    state: null as unknown,
-    replaceState(state: unknown, _title: string, hash = location.hash): void {
-      [history.state, location.hash] = [structuredClone(state), hash];
-    },
-    pushState: (state: unknown, title: string, hash: string): void => history.replaceState(state, title, hash),
-  };
-  vi.stubGlobal('history', history);
-  let stop = (): void => {};
-  onTestFinished(() => stop());
-  const start = async (lab: Lab): Promise<Lab> => {
-    completeChange(draftsOf(lab), true);
-    await openFirstRun(lab, SOURCES);
-    stop = syncAddress(lab, SOURCES, []);
-    await lab.recordAddress!();
-    await settled(lab);
-    return lab;
-  };
-  const reload = async (): Promise<Lab> => {
-    stop();
-    const { plugin, branch } = first.store.getState();
-    const lab = await idleLab(plugin, branch.scenario);
-    onTestFinished(() => lab.dispose());
-    return start(lab);
-  };
-  const visit = (hash: string, state: unknown): void => {
-    history.replaceState(state, '', hash);
-    window.dispatchEvent(new Event('popstate'));
-  };
-  return { lab: await start(first), reload, visit };
+const hashOf = async (length: number): Promise<string> => `#${(await linkTo({ length })).split('#')[1]}`;
+const openRun = async (): Promise<FakeTab> => openFakeTab(await hashOf(60));
+const scriptOf = ({ store }: Lab) => store.getState().branch.script.map(([, , choice]) => print(choice));
+const recordKeys = ({ sessionStorage }: FakeTab) =>
+  [...sessionStorage.items.keys()].filter((key) => /work\./.test(key));
+
+async function undo(tab: FakeTab): Promise<void> {
+  tab.lab.undo();
+  await tab.wait();
 }
 
-const nextTask = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
-
 /** Makes three branches and shows the second. */
-async function branchOut(lab: Lab): Promise<void> {
+async function branchOut(tab: FakeTab): Promise<void> {
+  const { lab } = tab;
   lab.seek(40);
   await lab.choose(parse('crash n1'));
   for (let steps = 0; steps < 5; steps++) lab.step(1);
@@ -64,8 +42,7 @@ async function branchOut(lab: Lab): Promise<void> {
   await lab.choose(parse('crash n2'));
   lab.openBranch(2);
   lab.renameBranch(1, 'Healthy');
-  await settled(lab);
-  await nextTask();
+  await tab.focus();
 }
 
 const BRANCHES = [
@@ -78,85 +55,149 @@ const branchesOf = ({ store }: Lab) =>
   store.getState().branches.map(({ id, name, parent, moments }) => [id, name, parent, moments.length]);
 const endsOf = ({ store }: Lab) => store.getState().branches.map(({ moments }) => signature(moments.at(-1)!.world));
 
-test('a reload keeps all branches and their names, and so does Undo after it', { tags: 'slow' }, async () => {
-  const { lab, reload } = await openTab();
-  await branchOut(lab);
-  const again = await reload();
-  expect(branchesOf(again)).toEqual(BRANCHES);
-  expect(endsOf(again)).toEqual(endsOf(lab));
-  const { branchId, branches, problem } = again.store.getState();
-  expect([branchId, problem]).toEqual([2, null]);
+test('a reload keeps all branches, their names, Undo and Redo', async () => {
+  const tab = await openRun();
+  await branchOut(tab);
+  const ends = endsOf(tab.lab);
+  const again = await tab.reload();
+  expect([branchesOf(again), endsOf(again)]).toEqual([BRANCHES, ends]);
+  const { branchId, branches, problem, undoable } = again.store.getState();
+  expect([branchId, problem, undoable]).toEqual([2, null, 4]);
   expect(branches[0]!.moments[40]).toBe(branches[1]!.moments[40]);
-  expect(branches.map(({ moments }) => moments[0]!.world.seq)).toEqual([0, 0, 0]);
   expect(new Set(branches.map(({ moments }) => moments[0])).size).toBe(1);
-  again.undo();
-  await settled(again);
-  expect(branchesOf(again)).toEqual(BRANCHES.with(1, [2, 'crash n1', { branch: 1, seq: 40 }, 41]));
+  for (let count = 0; count < 4; count++) await undo(tab);
+  expect(branchesOf(await tab.reload())).toEqual([[1, '', null, 61]]);
+  expect(tab.lab.store.getState()).toMatchObject({ cursor: 40, undoable: 0, redoable: 4 });
+  for (let count = 0; count < 4; count++) tab.lab.redo();
+  await tab.focus();
+  expect([branchesOf(tab.lab), endsOf(tab.lab)]).toEqual([BRANCHES, ends]);
 });
 
-test('another link has no branches, and Back returns to them', { tags: 'slow' }, async () => {
-  const { lab, visit } = await openTab();
-  await branchOut(lab);
-  const [hash, state] = [location.hash, history.state as unknown];
-  const other = await linkTo({ length: 7 });
-  visit(other.slice(other.indexOf('#')), null);
-  await eventually(() => expect(branchesOf(lab)).toEqual([[1, '', null, 8]]));
-  visit(hash, state);
-  await eventually(() => expect(branchesOf(lab)).toEqual(BRANCHES));
+test('another link has no branches, and Back returns to them, even after a reload', async () => {
+  const tab = await openRun();
+  await branchOut(tab);
+  await tab.visit(await hashOf(7));
+  expect(branchesOf(await tab.reload())).toEqual([[1, '', null, 8]]);
+  await tab.back();
+  expect([branchesOf(tab.lab), tab.lab.store.getState().undoable]).toEqual([BRANCHES, 4]);
 });
 
-test('a reload right after a burst of actions keeps them all', { tags: 'slow' }, async () => {
-  const { lab, reload } = await openTab();
+test('a reload right after a burst of actions keeps them all', async () => {
+  const tab = await openRun();
   const actions = ['n1', 'n2', 'n3', 'n4'].flatMap((node) => [`crash ${node}`, `restart ${node}`]);
-  for (const action of actions) {
-    await lab.choose(parse(action));
-    await nextTask();
+  for (const action of actions) await tab.lab.choose(parse(action));
+  expect(scriptOf(await tab.reload())).toEqual(actions);
+});
+
+test('edits and Undo add no entries to the browser’s history', async () => {
+  const tab = await openRun();
+  await tab.lab.choose(parse('crash n1'));
+  for (let edit = 1; edit <= 5; edit++) {
+    await changeRun(tab.lab, ({ config }) => ({ config: { ...config, heartbeat: 40 + edit } }));
+    await tab.wait();
   }
-  const { script } = (await reload()).store.getState().branch;
-  expect(script.map(([, , choice]) => print(choice))).toEqual(actions);
+  await undo(tab);
+  expect([tab.history.entries.length, tab.lab.store.getState().branch.scenario.config['heartbeat']]).toEqual([1, 44]);
 });
 
-test('a slow reload keeps an action whose address was written after it began', { tags: 'slow' }, async () => {
-  const { lab, reload } = await openTab();
-  const [hash, state] = [location.hash, history.state as unknown];
-  await lab.choose(parse('crash n1'));
-  await eventually(() => expect(location.hash).not.toBe(hash));
-  history.replaceState(state, '', hash);
-  expect((await reload()).store.getState().branch.script).toHaveLength(1);
+test('after a reload, Undo returns to the conclusion at which a step was deleted', async () => {
+  const tab = await openFakeTab('#/raft/new-leader');
+  await stepTo(tab.lab, 'Conclusion');
+  const before = await readView(tab.lab);
+  await changeSteps(tab.lab, stepsOf(tab.lab.store.getState().branch).slice(0, -1));
+  await tab.reload();
+  await undo(tab);
+  expect(await readView(tab.lab)).toMatchObject({ kind: 'conclusion', text: before.text, cursor: before.cursor });
 });
 
-test('a link is ready before the event loop turns, as copying on plain HTTP requires', { tags: 'slow' }, async () => {
-  const { lab } = await openTab();
-  const link = await Promise.race([nextTask(), linkToScreen(lab)]);
+test('a comparison survives a reload, and Undo and Redo end it and bring it back', async () => {
+  const tab = await openRun();
+  const { plugin, branch } = tab.lab.store.getState();
+  await compareWith(tab.lab, { plugin, scenario: { ...branch.scenario, seed: 9 } });
+  await tab.lab.choose(parse('crash n1'));
+  const scripts = () => comparisonOf(tab.lab).getState()?.labs.map(scriptOf);
+  await tab.reload();
+  expect(scripts()).toEqual([['crash n1'], ['crash n1']]);
+  await undo(tab);
+  expect(scripts()).toEqual([[], []]);
+  await undo(tab);
+  expect(scripts()).toBeUndefined();
+  tab.lab.redo();
+  tab.lab.redo();
+  await tab.wait();
+  expect(scripts()).toEqual([['crash n1'], ['crash n1']]);
+});
+
+test.each([
+  ['#/raft/figure-8-broken', 'guide'],
+  ['#lesson=figure-8', 'lesson'],
+])('a reload keeps the player of %s', async (address, kind) => {
+  const tab = await openFakeTab(address);
+  await controllerOf(tab.lab).next();
+  await tab.wait();
+  const before = await readView(tab.lab);
+  await tab.reload();
+  expect([controllerOf(tab.lab).mode.kind, (await readView(tab.lab)).cursor]).toEqual([kind, before.cursor]);
+});
+
+test('a subject’s tab returns to its run after a reload', async () => {
+  const tab = await openRun();
+  await tab.lab.choose(parse('crash n1'));
+  await openSubject(tab.lab, plugins, 'paxos');
+  await tab.wait();
+  await openSubject(await tab.reload(), plugins, 'raft');
+  expect([scriptOf(tab.lab), tab.lab.store.getState().undoable]).toEqual([['crash n1'], 1]);
+});
+
+test('the address opens if the stored work is damaged', async () => {
+  const tab = await openRun();
+  await tab.lab.choose(parse('crash n1'));
+  await tab.wait();
+  const copy = await tab.duplicate();
+  await copy.close();
+  const [key] = recordKeys(tab);
+  tab.sessionStorage.items.set(key!, tab.sessionStorage.items.get(key!)!.slice(0, -20));
+  const damaged = await tab.duplicate();
+  expect(damaged.lab.store.getState()).toMatchObject({ undoable: 0, problem: null });
+  expect(scriptOf(damaged.lab)).toEqual(['crash n1']);
+});
+
+test('with blocked storage, the history entry keeps the branches, and the page warns until it has them', async () => {
+  const tab = await openRun();
+  tab.sessionStorage.isBlocked = true;
+  await branchOut(tab);
+  for (const action of ['pause n3', 'resume n3', 'pause n3', 'resume n3']) await tab.lab.choose(parse(action));
+  expect(await tab.asksBeforeLeaving()).toBe(true);
+  await tab.wait();
+  expect(await tab.asksBeforeLeaving()).toBe(false);
+  const ends = endsOf(tab.lab);
+  expect(endsOf(await tab.reload())).toEqual(ends);
+});
+
+test('a link is ready before the event loop turns, as copying on plain HTTP requires', async () => {
+  const { lab } = await openRun();
+  await linkToScreen(lab);
+  const link = await Promise.race([new Promise<void>((resolve) => setImmediate(resolve)), linkToScreen(lab)]);
   expect(link?.fragment).toMatch(/^s=\d+\.[\w-]+&t=60&/);
 });
 
-/** Shows a balancer with a server from a pasted file, and changes its options. */
-async function editPastedServer(serverOptions: string): Promise<{ readonly hash: string; readonly lab: Lab }> {
-  const { lab } = await openTab();
-  const { hash } = location;
+test('the servers of a pasted file stay out of the address through edits, a reload and Undo', async () => {
+  const tab = await openRun();
   const preset = balancer.scenarios[0]!.scenario;
   const scenario = { ...preset, config: { ...preset.config, serverOptions: 's1 name=billing.internal:8080' } };
+  const setOptions = async (serverOptions: string): Promise<string> => {
+    await changeRun(tab.lab, ({ config }) => ({ config: { ...config, serverOptions } }));
+    await tab.wait();
+    return location.hash;
+  };
   markPrivate(scenario.config);
   const trace = { version: 1, scenario, script: [], length: 5 } as const;
-  await lab.run.openShared(balancer, { trace, position: 5, checksum: null }, null);
-  await changeRun(lab, ({ config }) => ({ config: { ...config, serverOptions } }));
-  expect(lab.store.getState().branch.scenario.config['serverOptions']).toBe(serverOptions);
-  return { hash, lab };
-}
-
-test('the servers of a pasted file stay out of the address when their options change', { tags: 'slow' }, async () => {
-  const { hash, lab } = await editPastedServer('s1 name=billing.internal:8080 backup');
-  expect(isPrivate(lab.store.getState().branch.scenario.config)).toBe(true);
-  expect(location.hash).toBe(hash);
+  await tab.lab.openShared(balancer, { trace, position: 5, checksum: null }, null);
+  expect(await setOptions('s1 name=billing.internal:8080 backup')).toBe('');
+  const renamed = await setOptions('s1 name=renamed');
+  expect(renamed).toMatch(/^#s=/);
+  await tab.reload();
+  await undo(tab);
+  expect(tab.lab.store.getState().branch.scenario.config['serverOptions']).toContain('billing.internal');
+  expect(location.hash).toBe(renamed);
 });
-
-test(
-  'Undo after a reload cannot return to an address with the servers of a pasted file',
-  { tags: 'slow' },
-  async () => {
-    const { hash, lab } = await editPastedServer('s1 name=renamed');
-    await eventually(() => expect(location.hash).not.toBe(hash));
-    expect(earlierRunOf(lab)).toBeUndefined();
-  },
-);

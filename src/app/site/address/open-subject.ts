@@ -2,23 +2,19 @@ import type { Lab } from '#app/lab.ts';
 import { openScenario } from '#app/play/scenarios/open-scenario.ts';
 import { controllerOf } from '#app/play/stepping/controller.ts';
 import { isWorthKeeping } from '#app/play/stepping/mode.ts';
-import type { Branch } from '#app/run/branch.ts';
 import type { PluginSource } from '#model/plugin.ts';
-import { linkTo, openFragment } from './address.ts';
-
-/** A comparison ends when its first run leaves the screen, so it is kept as a link. */
-const comparisonLinks = new WeakMap<Branch, string>();
 
 /** What a subject's tab does: it returns to the run that the user left there, or opens the subject's first story. */
 export async function openSubject(lab: Lab, plugins: readonly PluginSource[], name: string): Promise<void> {
-  const controller = controllerOf(lab);
-  const { plugin, branch, branches, hasRun } = lab.store.getState();
+  const { plugin, branches, hasRun } = lab.store.getState();
   lab.screen.store.setState({ fetching: null }); // A subject that is still loading must not replace this one.
-  if (hasRun && name === plugin.protocol.name && isWorthKeeping({ branches }, controller.activity))
+  const scripts = branches.map(({ script }) => script);
+  if (hasRun && name === plugin.protocol.name && isWorthKeeping(scripts, controllerOf(lab).activity))
     return lab.closePage();
-  if (controller.mode.kind === 'comparison') comparisonLinks.set(branch, (await linkTo(lab)).fragment);
-  const left = controller.bookmarkOfSubject(name);
-  if (left === undefined) return openScenario(lab, plugins, name);
-  const link = comparisonLinks.get(left.run.branch);
-  await (link === undefined ? controller.returnTo(left) : openFragment(lab, plugins, `#${link}`, true));
+  // The subject's code loads in the meantime. If either download fails, opening the story reports that.
+  const loading = plugins.find((source) => source.name === name)?.load();
+  const code = await lab.fetched(name, Promise.allSettled([import('./return-to-work.ts'), loading]));
+  if (code === null) return;
+  const hasReturned = code[0].status === 'fulfilled' && (await code[0].value.returnToSubject(lab, name));
+  if (!hasReturned) await openScenario(lab, plugins, name);
 }

@@ -11,6 +11,3 @@ export function isFirstVisit({ hash, search }: Pick<Location, 'hash' | 'search'>
 
 /** Whether the run of the current history entry has been on screen. `sync-address.ts` marks such entries. */
 export const wasEntryVisited = (): boolean => entryState()['visited'] === true;
-
-/** Whether the current history entry is a new link, or one whose run the reader has not changed. */
-export const wasEntryReceived = (): boolean => !wasEntryVisited() || entryState()['received'] === true;

@@ -2,24 +2,16 @@
 import type { Lab } from '#app/lab.ts';
 import { endOfStart } from '#app/narration/rounds/stops.ts';
 import { handoutOf, runOnScreen } from '#app/play/handout.ts';
-import { controllerOf, type Controller } from '#app/play/stepping/controller.ts';
-import type { Scripted } from '#model/trace.ts';
-import type { Moment } from '#model/world.ts';
+import type { Controller } from '#app/play/stepping/controller.ts';
+import { withEntry } from '#app/work/workspace.ts';
 
-/** By a run's first moment, which stays the same when Undo or a subject's tab brings the run back. */
-const received = new WeakMap<Moment, { readonly lastAction: Scripted | undefined }>();
-
-export function markReceived(lab: Lab): void {
-  const { moments, script } = lab.store.getState().branch;
-  received.set(moments[0]!, { lastAction: script.at(-1) });
-  controllerOf(lab).refresh();
+export function markReceived({ screen: { work } }: Lab): void {
+  work.commit(withEntry(work.record.workspace, { ...work.entry, isReceived: true }));
 }
 
 export function isAsReceived(lab: Lab): boolean {
   if (runOnScreen(lab) !== null) return handoutOf(lab).getState()!.draft === null;
-  const { moments, script } = lab.store.getState().branch;
-  const run = received.get(moments[0]!);
-  return run !== undefined && run.lastAction === script.at(-1);
+  return lab.screen.work.entry.isReceived === true;
 }
 
 export function canWatchFromStart({ lab, activity, guide, canGoBack }: Controller): boolean {

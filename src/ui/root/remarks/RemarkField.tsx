@@ -38,7 +38,7 @@ export function RemarkField({ run }: { readonly run: HandoutRun }) {
     if (controller.isPlaying) controller.togglePlay();
   };
   const confirm = (): void => {
-    for (const remark of toCheck) confirmRemark(lab, run, remark);
+    confirmRemark(lab, run, ...toCheck);
     field.current!.focus();
   };
   return (
@@ -52,6 +52,7 @@ export function RemarkField({ run }: { readonly run: HandoutRun }) {
         rows={1}
         value={text}
         onFocus={holdStill}
+        onBlur={() => lab.screen.work.endTyping()}
         onChange={({ target }) => writeHere(lab, target.value)}
         onKeyDown={leaveOnEnter}
       />

@@ -5,7 +5,7 @@ import { runOnScreen, type Handout, type HandoutRun, type Place } from '#app/pla
 import { canAddRun, duplicateRun, moveRunUp, removeRun } from '#app/play/remarks/author.ts';
 import { loadLabels } from '#app/play/remarks/labels.ts';
 import { goToRun } from '#app/play/remarks/reader.ts';
-import { placeRemarks } from '#app/play/remarks/runs.ts';
+import { placeRemarks } from '#app/play/remarks/placing.ts';
 import { remarkStrings } from '#app/play/remarks/strings/en.ts';
 import { useControl } from '#ui/run/use-controller.ts';
 import controls from '#ui/shared/theme/controls.module.css';

@@ -53,6 +53,6 @@ function closeWhenOutdated(lab: Lab, close: (selection: Selection) => void): () 
     }
     const hasLeapt = settling === null && Math.abs(state.cursor - was.cursor) > 1;
     const hasMoved = was.status !== 'playing' && (state.status === 'playing' || hasLeapt);
-    if (hasMoved || state.undoable > was.undoable || state.dialog?.type === 'compare') close(selection);
+    if (hasMoved || state.markId > was.markId || state.dialog?.type === 'compare') close(selection);
   });
 }

@@ -36,7 +36,7 @@ export function useArmedSelection(): void {
     };
     const stop = lab.store.subscribe((state, before) => {
       const { selection } = state;
-      if (state.undoable !== before.undoable || state.branch.moments[0] !== before.branch.moments[0]) return disarm();
+      if (state.markId !== before.markId || state.branch.runId !== before.branch.runId) return disarm();
       if (selection === before.selection || selection?.type !== 'node') return;
       const fault = nodeFaults(state, selection.node).find(({ id }) => FAULTS[armed].some((other) => other === id));
       disarm();

@@ -13,7 +13,7 @@ import { chooseScrollTop, LOSS_WEIGHT, type WeightedRow } from './reveal.ts';
  * Returns the scroll handler of the frame.
  */
 export function useRevealedRows(frame: RefObject<HTMLElement | null>, actingNode: NodeId | null = null): () => void {
-  const start = useLabState(({ branch }) => branch.moments[0]);
+  const start = useLabState(({ branch }) => branch.runId);
   /** The position that this hook has set, or null if the user has scrolled. */
   const own = useRef<number | null>(0);
   useEffect(() => {

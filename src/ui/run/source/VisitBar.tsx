@@ -3,9 +3,9 @@ import { ArrowLeft } from 'lucide-react';
 import { useStore } from 'zustand';
 import { isVisiting, visitOf } from '#app/play/code/consequence.ts';
 import { useNow } from '#ui/run/now.ts';
-import { useController } from '#ui/run/use-controller.ts';
+import { useControl, useController } from '#ui/run/use-controller.ts';
 import controls from '#ui/shared/theme/controls.module.css';
-import { useLab, useLabState, useProtocolStrings, useStrings } from '#ui/shared/use-lab.ts';
+import { useLab, useProtocolStrings, useStrings } from '#ui/shared/use-lab.ts';
 import styles from './source.module.css';
 import { sourceStrings } from './strings/en.ts';
 
@@ -15,7 +15,7 @@ export function VisitBar() {
   const { rules } = useProtocolStrings();
   const { branch, cursor } = useNow();
   const visit = useStore(visitOf(useLab()));
-  const isShown = useLabState((state) => visit !== null && controller.lab.paired === null && isVisiting(visit, state));
+  const isShown = useControl(({ lab }) => visit !== null && lab.paired === null && isVisiting(visit, lab));
   if (visit === null || !isShown) return null;
   const { rule, from, violation } = visit;
   const { seq } = violation.world;

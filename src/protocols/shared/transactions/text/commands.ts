@@ -44,7 +44,7 @@ function wholeNumber(word: string, form: RegExp): number {
   return Number(word);
 }
 
-const MOST_OPERATIONS = 12;
+export const MOST_OPERATIONS = 12;
 
 export function parseTransaction(text: string): Transaction {
   const parts = text.trim().split(/\s*;\s*/);
