@@ -1,14 +1,15 @@
 /** A saved run as the start of a command. It replays if nothing has changed, and otherwise its actions are repeated. */
 import { replayToBranch } from '#app/narration/rounds/tell-run.ts';
-import { carryOver, carryOverTo, type CarriedOver } from '#app/play/repeat/carry-over.ts';
+import { carryOver, type CarriedOver } from '#app/play/repeat/carry-over.ts';
 import type { Setup } from '#app/play/repeat/counterpart.ts';
 import { explainNote } from '#app/play/repeat/outcome-text.ts';
 import { firstBranch } from '#app/run/branch.ts';
-import type { Step, StepNote } from '#app/run/steps.ts';
+import type { Step } from '#app/run/steps.ts';
 import { withCurrentCodeAndMeanings } from '#app/share/current-code.ts';
 import { NEWEST_FORMAT } from '#app/share/format.ts';
 import { fixesOmittedByRun } from '#app/share/omitted-fixes.ts';
 import { replaying } from '#app/share/replaying.ts';
+import type { StepNote } from '#app/share/steps.ts';
 import { joinSentences } from '#base/prose.ts';
 import { throwFirstLoadError } from '#library/input.ts';
 import type { Millis } from '#model/protocol.ts';
@@ -65,7 +66,8 @@ export async function repeatActions(recording: Recording | undefined, to: Setup)
     return { trace: { version: 1, scenario: to.scenario, script: [], length: 0 }, leftOut: [], warnings: [] };
   const { plugin, shared, matches } = recording;
   const from = matches ? { trace: shared.trace, leftOut: [] } : await placeByTime(recording);
-  const { trace, repeated, leftOut } = await carryOver(replayToBranch(plugin, from.trace), to);
+  const recorded = { ...replayToBranch(plugin, from.trace), steps: matches ? shared.steps : undefined };
+  const { trace, repeated, leftOut } = await carryOver(recorded, to);
   const impossible = [...from.leftOut, ...leftOut];
   const changed = repeated.flatMap(({ at, choices, notes }) => describeNotes([at, choices.at(-1)!], notes));
   return {
@@ -89,7 +91,7 @@ function placeByTime(recording: Recording): Promise<CarriedOver> {
     choices: [choice],
     source: 'user',
   }));
-  return carryOverTo(start, start, 0, { steps });
+  return carryOver(start, start, { steps });
 }
 
 /** Says that the result is not the recorded run, and which of the recording's earlier defaults it keeps. */

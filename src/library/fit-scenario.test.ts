@@ -71,7 +71,8 @@ test.each<[RunOptions, string]>([
   [{ settings: { groups: 2 } }, 'skipped-config'],
   [{ settings: { groups: 3 } }, 'hasty-abort'],
   [{ settings: { groups: 4 } }, 'hasty-abort'],
-  [{ settings: { replicas: 3 } }, ''],
+  [{ settings: { replicas: 2 } }, ''],
+  [{ settings: { replicas: 3 } }, 'second-join leave ring-join needless-moves skipped-config'],
   [{ servers: 4 }, 'controller-partition old-map hasty-abort'],
   [{ servers: 7 }, ''],
   [{ clients: 1 }, ''],
@@ -86,6 +87,12 @@ test('more groups or replicas get more servers, and a fault stays in its group',
   expect(linesOf(sharded, 'move-waits', replicated)).toContain('290ms cut n2>n5');
   const { properties } = playRun(sharded, { scenario: 'done-twice', settings: { groups: 3 } });
   expect(properties['ExactlyOnce']).toBe('violated');
+});
+
+test.each([{}, { servers: 7 }])('with %j, a number of replicas that does not fit is refused', (options) => {
+  expect(() => fitted(sharded, 'second-join', { ...options, settings: { replicas: 3 } })).toThrow(
+    /^replicas cannot be 3, .* at most 2\.$/,
+  );
 });
 
 test('the servers that the user gives are never added to', () => {

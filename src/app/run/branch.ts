@@ -18,8 +18,8 @@ import type { Millis, NodeId } from '#model/protocol.ts';
 import type { Scenario, Scripted } from '#model/trace.ts';
 import type { Moment } from '#model/world.ts';
 import type { Origin } from '#app/share/origin.ts';
+import { stepsUntil, type Steps } from '#app/share/steps.ts';
 import { randomId } from './random-id.ts';
-import type { Steps } from '#app/share/steps.ts';
 
 export type BranchId = number;
 
@@ -37,8 +37,8 @@ export interface Branch extends CheckedRun {
   readonly origin?: Origin | undefined;
   /** The manual choices, in order. */
   readonly script: Scripted[];
-  /** What the user meant by them. */
-  readonly steps?: Steps | undefined;
+  /** What the user meant by them. A click replaces the value. */
+  steps?: Steps | undefined;
   readonly costs: Costs[];
 }
 
@@ -74,7 +74,8 @@ export function forked(branch: Branch, id: BranchId, name: string, seq: number):
 
 /** Returns a copy of the branch that ends at `seq`. */
 export function cutAfter(branch: Branch, seq: number): Branch {
-  return { ...sliceBranch(branch, 0, seq + 1), script: branch.script.filter(([at]) => at < seq) };
+  const script = branch.script.filter(([at]) => at < seq);
+  return { ...sliceBranch(branch, 0, seq + 1), script, steps: stepsUntil(branch.steps, seq) };
 }
 
 /** Returns a copy of the branch whose columns have only the entries from `start` to before `end`. */

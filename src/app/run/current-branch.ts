@@ -3,6 +3,7 @@ import type { StoreApi } from 'zustand/vanilla';
 import { namesCorrection, namesMessage, withCurrentCode } from '#app/share/current-code.ts';
 import { isSameEvent } from '#app/share/same-events.ts';
 import { signature } from '#app/share/signature.ts';
+import { stepsUntil } from '#app/share/steps.ts';
 import { canonical } from '#base/fingerprint.ts';
 import { slices } from '#hosts/event-loop.ts';
 import { traceUntil } from '#model/trace.ts';
@@ -33,7 +34,9 @@ export async function replayWithCurrentCode(store: StoreApi<RunState>, old: Bran
   // What has been derived from the first moment, such as the rounds, is still valid.
   branch.moments[0] = recorded[0]!;
   for (let at = 1; at <= seq; at++) recordedEvents.set(branch.moments[at]!, recorded[at]!);
-  return { ...branch, id, runId, name, parent, ...(wholePlan && { wholePlan }) };
+  const kept = stepsUntil(old.steps, seq);
+  const steps = kept?.start ? { ...kept, start: withCurrentCode(plugin, kept.start) } : kept;
+  return { ...branch, id, runId, name, parent, steps, ...(wholePlan && { wholePlan }) };
 }
 
 async function findChangedEvent(recorded: readonly Moment[], repeated: readonly Moment[]): Promise<Moment | undefined> {

@@ -13,3 +13,9 @@ export function markPrivate(config: Scenario['config']): void {
 }
 
 export const isPrivate = (config: Scenario['config']): boolean => namesIn(config).some((name) => names.has(name));
+
+/** Whether the value has a private name that these settings no longer have. */
+export function hasRemovedName(value: unknown, config: Scenario['config']): boolean {
+  const removed = [...names].filter((name) => !namesIn(config).includes(name));
+  return removed.length > 0 && removed.some((name) => JSON.stringify(value).includes(name));
+}

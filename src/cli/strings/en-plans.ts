@@ -14,7 +14,7 @@ export const plansHelpEnglish = {
   ],
   fileNotes: [
     'A scenario or a run is stored as JSON. Only `consensusLab` and `protocol` are required.',
-    '`--save` and the web page write runs, which also have `script`, `length`, `position`, `checksum` and `planChecksum`. The script lists the user’s actions. For example, `"231 1204ms crash n3"` crashes n3 after event 231. `store --save` adds `measure`, with the `duration` and the `warmUp` in milliseconds.',
+    '`--save` and the web page write runs, which also have `script`, `length`, `position`, `checksum` and `planChecksum`. The script lists the user’s actions. For example, `"231 1204ms crash n3"` crashes n3 after event 231. The page adds `steps` and `stepsChecksum`, which keep what the user meant, such as `crash leader`, and the start of a resized run. `store --save` adds `measure`, with the `duration` and the `warmUp` in milliseconds.',
     '`title` and `remarks` are your own words, and `next` lists further runs, each in the form of a file. A remark is a moment, a colon and plain text, as in `"600ms: The leader dies."`. The moment is `start`, `end`, a time, `event 63`, `conclusion 321` or `unplaced`. A `?` after it marks a remark whose run has changed. A file has at most 8 runs, 30 remarks per run and a title of 100 characters. `about` opens as one more remark.',
     'A comparison is stored as the file of run A plus the field `comparison`, which contains `b` (run B), `ms` and `unlocked`.',
     '`"stopped": ["n2"]` lists the servers that are down at the start, and `disks` says what each server has stored by then. All fields of a disk are optional. The built-in subjects that are not named below always start empty.',

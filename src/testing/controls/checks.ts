@@ -16,6 +16,7 @@ import type { Opened } from '#app/share/shared.ts';
 import { signature } from '#app/share/signature.ts';
 import { sharedRun } from '#app/site/address/address.ts';
 import { momentOf } from '#app/state.ts';
+import { canonical } from '#base/fingerprint.ts';
 import { InPlaceHost } from '#hosts/nodes/in-place-host.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
 import { mainPanelOf } from '#model/panels/main-panel.ts';
@@ -155,6 +156,10 @@ function findDifferenceFrom(lab: Lab, opened: Opened): string | null {
   const { scenario, moments } = lab.store.getState().branch;
   const field = findDifference(opened.plugin.protocol, scenario, opened.shared.trace.scenario);
   if (field !== null) return `its scenario differs in ${field}`;
+  const [kept, own] = [opened.shared.steps, lab.store.getState().branch.steps].map((steps) =>
+    canonical(steps?.list ?? []),
+  );
+  if (kept !== own) return 'it has other steps';
   const { loadError, moments: replayed } = replayWithMoments(opened.plugin, opened.shared);
   if (loadError !== null) return loadError.kind;
   return signature(replayed.at(-1)!.world) === signature(moments.at(-1)!.world) ? null : 'it gives another run';

@@ -40,11 +40,23 @@ const CARD_BUTTONS = {
   repair: ['restart', 'resume', 'rejoin'],
 };
 
-/** Three to eight clicks, with up to six presses of Next round before each. Even seeds also act on single messages. */
-export async function clickedRun({ plugin, scenario }: Setup, scenarioId: string, seed: number): Promise<Branch> {
-  const draws = new Draws(seed);
+export async function clickedRun(setup: Setup, scenarioId: string, seed: number): Promise<Branch> {
+  const lab = await clickedLab(setup, scenarioId, seed);
+  const { branch } = lab.store.getState();
+  lab.dispose();
+  return branch;
+}
+
+export async function clickedLab({ plugin, scenario }: Setup, scenarioId: string, seed: number): Promise<Lab> {
   const openHost = async (protocol: Protocol) => ({ host: new InPlaceHost(protocol), fallback: null });
   const lab = new Lab(openHost, plugin, scenario, { scenarioId });
+  await clickAround(lab, seed);
+  return lab;
+}
+
+/** Three to eight clicks, with up to six presses of Next round before each. Even seeds also act on single messages. */
+export async function clickAround(lab: Lab, seed: number): Promise<void> {
+  const draws = new Draws(seed);
   const pressNext = async (times: number): Promise<void> => {
     for (let press = 0; press < times; press++) await nextRound(controllerOf(lab), { isAnimated: false });
   };
@@ -54,9 +66,6 @@ export async function clickedRun({ plugin, scenario }: Setup, scenarioId: string
     await click(lab, draws, seed % 2 === 0 ? CLICKS_WITH_MESSAGES : CLICKS, left + 10);
   }
   await pressNext(6);
-  const { branch } = lab.store.getState();
-  lab.dispose();
-  return branch;
 }
 
 async function click(
@@ -89,7 +98,7 @@ async function click(
       return sendTyped(lab, { command, client: scenario.clients[0]!, to: null, anyClient: true });
     }
     case 'heal':
-      return lab.chooseAll(allRepairsAt(state.branch, state.cursor));
+      return lab.chooseAll(allRepairsAt(state.branch, state.cursor), false, true);
     case 'repair': {
       const broken = members.filter((id) => nodeFaults(state, id).some((one) => CARD_BUTTONS.repair.includes(one.id)));
       return broken.length > 0 && pressOnCard(lab, draws, draws.pick(broken), CARD_BUTTONS.repair);

@@ -4,16 +4,16 @@
  * @module-tag slow
  */
 import { expect, test } from 'vitest';
-import { carryOver, carryOverTo } from '#app/play/repeat/carry-over.ts';
+import { carryOver } from '#app/play/repeat/carry-over.ts';
 import { clicksOf } from '#app/play/repeat/clicks.ts';
 import type { Setup } from '#app/play/repeat/counterpart.ts';
-import { resizeScenario } from '#app/play/repeat/resize-scenario.ts';
 import { planOf } from '#app/play/steps/plan-text.ts';
 import type { Branch } from '#app/run/branch.ts';
 import type { Repeated } from '#app/run/steps.ts';
+import { linesOf } from '#app/share/step-lines.ts';
 import { checksum } from '#kernel/replay.ts';
-import { print } from '#model/text.ts';
 import { plugins } from '#protocols/index.ts';
+import { withSize } from '#testing/app/resized.ts';
 import { sample } from '#testing/vitest/sample.ts';
 import { clickedRun } from './clicked-run.ts';
 import { keepsMeaning } from './meaning.ts';
@@ -46,13 +46,13 @@ async function measure(one: Case): Promise<Measured> {
   const plugin = await plugins.find(({ name }) => name === subject)!.load();
   const stories = plugin.scenarios.filter(({ isStory }) => isStory);
   const story = stories[seed % stories.length]!;
-  const withSize = async (servers: number): Promise<Setup> => {
-    const scenario = await resizeScenario(plugin, story.scenario, servers);
+  const setupWith = async (servers: number): Promise<Setup> => {
+    const scenario = await withSize(plugin, story.scenario, servers);
     if (!('servers' in scenario)) throw new Error(scenario.en);
     return { plugin, scenario };
   };
-  const run = await clickedRun(await withSize(size), story.id, seed + 1_000 * size);
-  const other = await withSize(size === 3 ? 5 : 3);
+  const run = await clickedRun(await setupWith(size), story.id, seed + 1_000 * size);
+  const other = await setupWith(size === 3 ? 5 : 3);
   const { repeated, moments } = await carryOver(run, other);
   const resized = repeated.map((outcome) => ({ outcome, isSame: keepsMeaning(run, { ...other, moments }, outcome) }));
   measured.set(one, { run, resized, isPlanExact: (await planOf(run)).isExact });
@@ -70,7 +70,7 @@ function isExplained({ miss, notes }: Repeated): boolean {
   return miss !== null || notes.some(({ kind }) => kind !== 'waited' && kind !== 'keys');
 }
 
-const textOf = ({ step }: Repeated): string => `${step.at}ms ${step.choices.map(print).join('; ')}`;
+const textOf = ({ step }: Repeated): string => `${step.at}ms ${linesOf(step).join('; ')}`;
 
 test.each(CASES)('$name: unchanged steps give the same run, and no step changes silently', async (one) => {
   const { run, resized } = await measure(one);
@@ -82,7 +82,7 @@ test.each(CASES)('$name: unchanged steps give the same run, and no step changes 
   const silent = resized.filter(({ outcome, isSame }) => !isSame && !isExplained(outcome));
   expect(silent.map(({ outcome }) => textOf(outcome))).toEqual([]);
 
-  const { repeated, moments } = await carryOverTo(run, run, 0, { steps: clicksOf(run).slice(1) });
+  const { repeated, moments } = await carryOver(run, run, { steps: clicksOf(run).slice(1) });
   const changed = repeated.filter((outcome) => !keepsMeaning(run, { ...run, moments }, outcome));
   expect(changed.filter((outcome) => !isExplained(outcome)).map(textOf)).toEqual([]);
 });

@@ -1,8 +1,10 @@
 /** Judges whether a repeated step means the same as the original, from the two runs alone and without the engine's rules. */
 import type { Setup } from '#app/play/repeat/counterpart.ts';
 import { rosterOf, viewOf } from '#app/plugins/plugin-view.ts';
+import { messagesFrom } from '#app/run/last-messages.ts';
 import { groupsOf, isCut } from '#app/run/sides.ts';
 import type { Repeated } from '#app/run/steps.ts';
+import { buttonOf } from '#app/share/step-lines.ts';
 import { leaderOf } from '#kernel/plan.ts';
 import { nodesOf } from '#model/choice-nodes.ts';
 import type { Choice } from '#model/choice.ts';
@@ -15,7 +17,11 @@ type Run = Setup & { readonly moments: readonly Moment[] };
 export function keepsMeaning(original: Run, run: Run, { step, seq, choices }: Repeated): boolean {
   if (step.isHeal) return isHealed(run.moments[seq + choices.length]!.world);
   if (choices.length === 0) return false;
-  const wanted = meaningOf(original, step.made!.seq + step.choices.length, step.choices.at(-1)!);
+  const lost = buttonOf(step.choices.at(-1)!);
+  if (lost?.verb === 'lose messages')
+    return messagesFrom(run.moments[seq + choices.length]!.world, nodesOf(choices.at(-1)!)[0]!).length === 0;
+  const event = step.seq! + step.choices.length;
+  const wanted = meaningOf(original, event, original.moments[event]!.choice!);
   const got = meaningOf(run, seq + choices.length, choices.at(-1)!);
   // A split that was made without a leader says nothing about the leader.
   return wanted.endsWith('|') ? got.startsWith(wanted) : got === wanted;

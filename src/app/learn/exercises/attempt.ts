@@ -1,4 +1,5 @@
 /** Evaluates a branch as an attempt at an exercise. Used by both the page and `consensus-lab grade`. */
+import { placesIn } from '#app/play/repeat/cast.ts';
 import { removeNodes } from '#app/play/start/other-nodes.ts';
 import { latestAt, upcoming, type Branch } from '#app/run/branch.ts';
 import { watchGoal } from '#checks/goals/evaluate.ts';
@@ -6,8 +7,9 @@ import type { CheckedRun } from '#checks/checked-run.ts';
 import { actionsBetween } from '#checks/goals/actions.ts';
 import { obstaclesOf, type Obstacle } from '#checks/goals/obstacles.ts';
 import { parseGoal } from '#checks/goals/syntax/parse.ts';
-import { nodesOf } from '#model/choice-nodes.ts';
+import { nodesOf, renameNodes } from '#model/choice-nodes.ts';
 import type { Choice } from '#model/choice.ts';
+import type { NodeId } from '#model/protocol.ts';
 import { print } from '#model/text.ts';
 import type { Scripted } from '#model/trace.ts';
 import { lastSeq, type Exercise } from './exercise.ts';
@@ -63,13 +65,16 @@ function startByTime(start: Branch, branch: Branch, actions: readonly Scripted[]
   const { now } = start.moments.at(-1)!.world;
   if (branch.moments.at(-1)!.world.now < now && (upcoming(branch)?.[0] ?? Infinity) <= now) return null;
   const [given, [own]] = [actions.slice(0, start.script.length), actions.slice(start.script.length)];
-  const [were, are] = [start.scenario.servers, branch.scenario.servers];
+  const places = placesIn(start, branch);
+  const rename = (id: NodeId): NodeId => places?.get(id) ?? id;
+  const taught = start.script.map(([seq, at, choice]): Scripted => [seq, at, renameNodes(choice, rename)]);
+  const [were, are] = [start.scenario.servers.map(rename), branch.scenario.servers];
   const unshared = [...were, ...are].filter((id) => !were.includes(id) || !are.includes(id));
   const textOf = (choice: Choice): string =>
     'packet' in choice ? `${choice.type} ${nodesOf(choice).join()}` : print(removeNodes(choice, unshared));
   const describe = (script: readonly Scripted[]) =>
     script.map(([, at, choice]) => `${at} ${textOf(choice)}`).join('\n');
-  if (describe(given) !== describe(start.script) || (own !== undefined && own[1] < now)) return null;
+  if (describe(given) !== describe(taught) || (own !== undefined && own[1] < now)) return null;
   return Math.min(latestAt(branch, now), own?.[0] ?? Infinity);
 }
 

@@ -1,4 +1,5 @@
 /** Checks whether a student's scenario still matches the exercise. */
+import { resize } from '#app/play/repeat/resize-scenario.ts';
 import { withConfig } from '#app/play/start/with-config.ts';
 import { firstBranch, type Branch } from '#app/run/branch.ts';
 import { asOfFormatOf } from '#app/share/format.ts';
@@ -11,6 +12,7 @@ import type { Scenario } from '#model/trace.ts';
 import { followingTimeouts } from '#model/typed-settings.ts';
 import type { Exercise } from './exercise.ts';
 import { playOn } from '#app/run/simulate.ts';
+import { runToEnd } from '#base/run-to-end.ts';
 
 /** `cluster` covers the protocol, nodes, seed, network and disks. `past` covers events before the student took over. */
 export type StartChange = 'cluster' | 'rules' | 'settings' | 'plan' | 'past';
@@ -44,10 +46,19 @@ export function hasOtherOptions({ plugin, scenario }: Branch, { off, config }: S
   return findDifference(plugin.protocol, scenario, { ...scenario, off, config }) !== null;
 }
 
-/** The given scenario with the nodes and the plan that follow from an attempt's settings. */
-export function withNodesOf({ start }: Exercise, given: Scenario, attempt: Scenario): Scenario {
-  if (findDifference(start.plugin.protocol, given, { ...given, config: attempt.config }) === null) return given;
-  return { ...withConfig(start.plugin, given, attempt.config).scenario, config: given.config };
+/**
+ * The given scenario with the nodes and the plan that follow from an attempt's settings. Up to release 2.0.0, a setting
+ * that decides the number of servers did not add any, so an attempt may also have the given number.
+ */
+export function withNodesOf(exercise: Exercise, given: Scenario, attempt: Scenario): Scenario {
+  const { plugin } = exercise.start;
+  const named = changeableNames(exercise);
+  const settings = Object.fromEntries(Object.entries(attempt.config).filter(([key]) => named.includes(key)));
+  const size = plugin.founders?.serversFor?.(given, settings);
+  const isResized = size === attempt.servers.length && size !== given.servers.length;
+  if (isResized) return { ...runToEnd(resize(plugin, given, { size, settings })).scenario, config: given.config };
+  if (findDifference(plugin.protocol, given, { ...given, config: attempt.config }) === null) return given;
+  return { ...withConfig(plugin, given, attempt.config).scenario, config: given.config };
 }
 
 export function scenarioChange(exercise: Exercise, scenario: Scenario): StartChange | null {

@@ -88,7 +88,7 @@ async function carryOverSafely(source: string, branch: Branch, setup: Translated
   await tryInWorker({ source, scenario, until }, trial);
   const maxEvents = branch.moments.length + MAX_EXTRA_EVENTS;
   const matched = await withSameMessages(branch, setup, maxEvents);
-  const { trace, leftOut } = await carryOver(branch, matched, maxEvents);
+  const { trace, leftOut } = await carryOver(branch, matched, { maxEvents });
   return { trace, leftOut: [...matched.leftOut, ...leftOut] };
 }
 

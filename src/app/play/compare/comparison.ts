@@ -13,7 +13,7 @@ import type { TimelineState } from '#app/screen/timeline.ts';
 import { withEntry } from '#app/work/workspace.ts';
 import type { Millis } from '#model/protocol.ts';
 import { print } from '#model/text.ts';
-import { setupAfter } from './changed-setup.ts';
+import type { Scenario } from '#model/trace.ts';
 import { differences, type Difference } from './differences.ts';
 import { concludePair, type PairEnding } from './ending.ts';
 import { LETTERS, mapPair, otherSide, SIDES, type Pair, type Side } from './pair.ts';
@@ -170,10 +170,13 @@ export class Comparison {
       // If B is one of A's branches, switch to that branch so that the others are kept.
       const own = a.store.getState().branches.find((other) => isSameRun(other, branch));
       const { original, branch: before } = a.store.getState();
-      const variant = plugin === before.plugin && setupAfter({ branch: before, original }, branch.scenario).scenario;
-      const isVariant = variant && findDifference(plugin.protocol, variant, branch.scenario) === null;
-      const source = isVariant ? original : null;
-      if (own === undefined) await a.run.openShared(plugin, { trace, position: cursor, checksum: null }, source, true);
+      const { steps } = branch;
+      const isVariantOf = (start: Scenario): boolean =>
+        findDifference(plugin.protocol, start, steps?.start ?? branch.scenario, ['off', 'config']) === null;
+      const isVariant =
+        plugin === before.plugin && [before.steps?.start ?? before.scenario, original.scenario].some(isVariantOf);
+      const shared = { trace, steps, position: cursor, checksum: null };
+      if (own === undefined) await a.run.openShared(plugin, shared, isVariant ? original : null, true);
       else a.run.openBranch(own.id);
       if (a.store.getState().time !== time) await a.run.reach(time);
     };

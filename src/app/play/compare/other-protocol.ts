@@ -26,8 +26,9 @@ export function forProtocol(from: Setup, plugin: ProtocolPlugin, isRelated = fal
   const changed = Object.entries(from.scenario.config).filter(([name, chosen]) =>
     from.plugin.protocol.settings.some(({ key, value }) => key === name && value !== chosen),
   );
+  const { leftOutFacts: _, ...common } = withUncorrected(from.scenario, []);
   const scenario: Scenario = {
-    ...withUncorrected(from.scenario, []),
+    ...common,
     protocol: plugin.protocol.name,
     config: chosenSettings([], plugin.protocol.settings, Object.fromEntries(changed)),
     off: [],

@@ -12,10 +12,11 @@ import { mapPair, type Pair } from './pair.ts';
 import type { Position } from './summary.ts';
 
 export function sharedAt({ branch, cursor }: Position, time: Millis): Shared {
-  const { scenario, script, moments } = branch;
+  const { scenario, script, moments, steps } = branch;
   const { world } = moments.at(-1)!;
   return {
     trace: { version: 1, scenario, script, length: world.seq },
+    steps,
     position: Math.min(cursor, latestAt(branch, time)),
     checksum: signature(world),
   };

@@ -7,6 +7,7 @@ import { clockScheduler, clockSchedulerUntil } from '#kernel/schedule.ts';
 import { CATEGORY, LEADER, type Choice } from '#model/choice.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Planned, Scenario } from '#model/trace.ts';
+import { withFollowingRepairs } from '#app/play/repeat/cast-plan.ts';
 import type { Setup } from '#app/play/repeat/counterpart.ts';
 import { canRunLine, forProtocol, type Translated } from './other-protocol.ts';
 import { firstMembersOf } from '#app/play/repeat/spares.ts';
@@ -41,7 +42,8 @@ export function forPartner(from: Setup, plugin: ProtocolPlugin): Translated {
   const stopped = down.filter((id) => servers.includes(id));
   const plan = rest.plan.map(([at, choice]): Planned => [at, removeNodes(choice, spares)]);
   const scenario = { ...rest, servers, plan, ...(stopped.length > 0 && { stopped }) };
-  return unaddressLeaderless(electEarly(forProtocol({ plugin: from.plugin, scenario }, plugin)));
+  const setup = unaddressLeaderless(electEarly(forProtocol({ plugin: from.plugin, scenario }, plugin)));
+  return { ...setup, scenario: withFollowingRepairs(from, setup) };
 }
 
 /** A story that needs no election leaves no time for one, so the first timeout moves to the start if that is enough. */

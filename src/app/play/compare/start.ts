@@ -7,12 +7,14 @@ import type { Shared } from '#app/share/shared.ts';
 import type { LoadError } from '#app/share/strings/load-error.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Trace } from '#model/trace.ts';
-import { carryOver } from '#app/play/repeat/carry-over.ts';
+import { carriedMoments, carryOver } from '#app/play/repeat/carry-over.ts';
 import { comparisonOf } from './comparison-status.ts';
 import { Comparison } from './comparison.ts';
 import type { Setup } from '#app/play/repeat/counterpart.ts';
 import { differences } from './differences.ts';
-import { keepOutcome } from '#app/play/repeat/step-list.ts';
+import { adoptSteps, findLeftOut, realise } from '#app/play/repeat/realise.ts';
+import { inSlices } from '#hosts/event-loop.ts';
+import type { Changed } from './changed-setup.ts';
 
 /** Opens a second run next to the lab's run, replacing any existing one. Call only from the screen's queue. */
 export async function openBeside(
@@ -44,10 +46,11 @@ export function pairLabs(lab: Lab, second: Lab): Comparison {
  * Compares the run on screen with one of its branches, or with the same choices in another setup. If the first
  * difference is in the past, both runs rewind to just before it. Runs of different protocols start from the beginning.
  */
-export function compareWith(lab: Lab, other: Setup | Branch): Promise<void> {
+export function compareWith(lab: Lab, other: Setup | Changed | Branch): Promise<void> {
   const task = async (): Promise<void> => {
     const { branch, cursor, time, language } = lab.store.getState();
-    const shared = 'moments' in other ? atStart(traceOf(other)) : await repeatOn(branch, other);
+    const shared =
+      'moments' in other ? { ...atStart(traceOf(other)), steps: other.steps } : await repeatOn(branch, other);
     lab.run.remember();
     const { comparison } = await openBeside(lab, other.plugin, shared);
     const isSame = other.plugin === branch.plugin;
@@ -61,10 +64,25 @@ export function compareWith(lab: Lab, other: Setup | Branch): Promise<void> {
   return lab.screen.act(lab.run, task, undefined);
 }
 
-async function repeatOn(branch: Branch, setup: Setup): Promise<Shared> {
+/** Another cluster of the same start gets the steps as they were made. Any other setup gets what happened. */
+async function repeatOn(branch: Branch, setup: Setup | Changed): Promise<Shared> {
+  if ('wanted' in setup) {
+    const { trace, moments, steps } = await realise(branch, setup, setup.wanted);
+    return { ...atStart(trace), moments, steps };
+  }
   const { trace, moments, repeated } = await carryOver(branch, setup);
-  keepOutcome({ moments }, repeated);
-  return { ...atStart(trace), moments };
+  const run = { ...setup, script: [...trace.script], moments: [...moments] };
+  return { ...atStart(trace), moments, steps: adoptSteps(run, repeated, branch) };
+}
+
+/** The actions that run B would leave out, or null if the search is aborted. */
+export async function findSkipped(
+  branch: Branch,
+  setup: Setup | Changed,
+  signal: AbortSignal,
+): Promise<readonly string[] | null> {
+  if ('wanted' in setup) return findLeftOut(setup, setup.wanted, signal);
+  return branch.script.length === 0 ? [] : ((await inSlices(carriedMoments(branch, setup), signal))?.leftOut ?? null);
 }
 
 function traceOf({ scenario, script, moments }: Branch): Trace {

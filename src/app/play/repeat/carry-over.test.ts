@@ -9,14 +9,14 @@ import { isolateNode } from '#kernel/cuts.ts';
 import { leaderOf } from '#kernel/plan.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { parse, parsePlan, print, printPlan } from '#model/text.ts';
-import type { Scenario } from '#model/trace.ts';
 import raft from '#protocols/raft/index.ts';
 import twoPhase from '#protocols/two-phase/index.ts';
-import { carryOver, carryOverTo } from './carry-over.ts';
-import { clicksOf } from './clicks.ts';
+import { carryOver } from './carry-over.ts';
+import { applyEdit, type Edited } from './edit-steps.ts';
 import { explainMiss, explainNote } from './outcome-text.ts';
-import { resizeScenario } from './resize-scenario.ts';
-import { keepOutcome, stepsOf } from './step-list.ts';
+import { realise, stepsFor } from './realise.ts';
+import { fitCluster, type Fitted } from './resize-scenario.ts';
+import { listClicks, listPlan, stepsOf } from './step-list.ts';
 
 /** A cluster in which `leader` wins the first election, if it is given. */
 function cluster(servers: number, leader: string | null, plugin: ProtocolPlugin = raft): Branch {
@@ -45,19 +45,20 @@ async function repeatOn(run: Branch, other: Branch): Promise<readonly string[]> 
 }
 
 async function edit(run: Branch, steps: readonly Step[]): Promise<{ run: Branch; outcomes: readonly string[] }> {
-  const { trace, repeated } = await carryOverTo(run, run, 0, { steps });
-  const { branch } = await replayInSlices(run.plugin, { trace, position: 0, checksum: null }, () => undefined);
-  keepOutcome(branch, repeated);
+  const edited = (await applyEdit(run, [...listPlan(run), ...steps], [])) as Edited;
+  const { repeated, ...realised } = await realise(run, edited, edited.wanted);
+  const shared = { trace: realised.trace, steps: realised.steps, position: 0, checksum: null };
+  const { branch } = await replayInSlices(run.plugin, shared, () => undefined);
   return { run: branch, outcomes: repeated.map(describeStep) };
 }
 
-const withoutFirst = async (run: Branch) => (await edit(run, clicksOf(run).slice(1))).outcomes;
+const withoutFirst = async (run: Branch) => (await edit(run, listClicks(run).slice(1))).outcomes;
 const typed = (at: number, line: string): Step => ({ at, choices: [parse(line)], source: 'user' });
 
 describe('an edit', () => {
   test('keeps an impossible step with its reason, and the next edit tries it again', async () => {
     const original = click(cluster(3, 'n1'), '100 crash n3; 200 restart n3');
-    const { run } = await edit(original, clicksOf(original).slice(1));
+    const { run } = await edit(original, listClicks(original).slice(1));
     const [, restart] = stepsOf(run);
     expect(restart).toMatchObject({ at: 200, event: null, miss: { kind: 'status', node: 'n3', status: 'up' } });
     expect((await edit(run, [typed(150, 'crash n3'), restart!])).outcomes).toEqual(['crash n3', 'restart n3']);
@@ -73,7 +74,7 @@ describe('an edit', () => {
 
   test('says that the target is now down', async () => {
     const run = click(cluster(3, 'n1'), '200 request c1>n3 put x 1');
-    const { outcomes } = await edit(run, [typed(100, 'crash n3'), ...clicksOf(run)]);
+    const { outcomes } = await edit(run, [typed(100, 'crash n3'), ...listClicks(run)]);
     expect(outcomes[1]).toBe('request c1>n3 put x 1 / n3 is now down at this point.');
   });
 
@@ -85,13 +86,13 @@ describe('an edit', () => {
 
   test('makes Heal repair whatever is broken when it runs', async () => {
     const run = click(cluster(3, 'n1'), '100 cut n2-n3; 200 heal');
-    const [, heal] = clicksOf(run);
+    const [, heal] = listClicks(run);
     expect((await edit(run, [typed(100, 'crash n2'), heal!])).outcomes).toEqual(['crash n2', 'restart n2']);
   });
 
   test('does not let a drawn partition restore a link', async () => {
     const original = click(cluster(5, 'n1'), '200 partition n1,n2,n3 | n4,n5');
-    const { run } = await edit(original, [typed(100, 'cut n2-n3'), ...clicksOf(original)]);
+    const { run } = await edit(original, [typed(100, 'cut n2-n3'), ...listClicks(original)]);
     expect(run.moments.at(-1)!.world.links).toMatchObject({ 'n2>n3': { cut: true }, 'n1>n4': { cut: true } });
   });
 
@@ -117,14 +118,14 @@ describe('an edit', () => {
     for (let time = 200; entryIn(run)?.from !== 'n1'; time++) playOn(run, time);
     const entry = entryIn(run)!;
     click(run, `${entry.sent} drop ${entry.id}`);
-    const { outcomes, run: edited } = await edit(run, [typed(entry.sent, 'fire n1 heartbeat'), clicksOf(run)[1]!]);
+    const { outcomes, run: edited } = await edit(run, [typed(entry.sent, 'fire n1 heartbeat'), listClicks(run)[1]!]);
     expect(edited.moments.at(-1)!.world.packets.some(({ from, to }) => from === 'n1' && to === entry.to)).toBe(true);
     expect(outcomes[1]).toBe('Not done: no such message is in flight at this time');
   });
 
   test('keeps a typed line for several servers as one step', async () => {
     const first = await edit(cluster(3, 'n1'), [typed(100, 'crash n2,n3')]);
-    expect((await edit(first.run, clicksOf(first.run))).outcomes).toEqual(['crash n2; crash n3']);
+    expect((await edit(first.run, listClicks(first.run))).outcomes).toEqual(['crash n2; crash n3']);
   });
 });
 
@@ -185,24 +186,25 @@ describe('a new size', () => {
 });
 
 describe('a plan in a resized cluster', () => {
-  async function resize(servers: number, plan: string, size: number): Promise<Scenario> {
+  async function resize(servers: number, plan: string, size: number): Promise<Branch> {
     const scenario = { ...cluster(servers, null).scenario, plan: parsePlan(plan.replaceAll('; ', '\n')) };
-    return (await resizeScenario(raft, scenario, size)) as Scenario;
+    const fitted = (await fitCluster(raft, scenario, { size })) as Fitted;
+    return { ...firstBranch(raft, fitted.scenario), steps: stepsFor(fitted, []) };
   }
 
   test('keeps `leader`, and puts new servers on the side of the majority', async () => {
-    const { plan } = await resize(3, '20 fire n1 election; 100 partition leader | n1,n2,n3; 200 crash leader', 5);
-    expect(printPlan(plan.slice(1))).toBe('100ms partition leader | n2,n3,n4,n5,n1\n200ms crash leader');
+    const { scenario } = await resize(3, '20 fire n1 election; 100 partition leader | n1,n2,n3; 200 crash leader', 5);
+    expect(printPlan(scenario.plan.slice(1))).toBe('100ms partition leader | n2,n3,n4,n5,n1\n200ms crash leader');
   });
 
   test('restores only the links that the original restores', async () => {
-    const { plan } = await resize(3, '20 fire n1 election; 100 cut n1>n2,n1>n3; 110 mend n1>n2', 5);
-    expect(printPlan(plan.slice(1))).toBe('100ms cut n1>n2,n1>n3,n1>n4,n1>n5\n110ms mend n1>n2');
+    const { scenario } = await resize(3, '20 fire n1 election; 100 cut n1>n2,n1>n3; 110 mend n1>n2', 5);
+    expect(printPlan(scenario.plan.slice(1))).toBe('100ms cut n1>n2,n1>n3,n1>n4,n1>n5\n110ms mend n1>n2');
   });
 
   test('gives a line to the most similar server if none has the role, and says so', async () => {
-    const scenario = await resize(5, '20 fire n1 election; 100 crash n3; 101 crash n4; 102 crash n5', 3);
-    const last = stepsOf(firstBranch(raft, scenario)).at(-1);
+    const run = await resize(5, '20 fire n1 election; 100 crash n3; 101 crash n4; 102 crash n5', 3);
+    const last = stepsOf(run).at(-1);
     expect(last).toMatchObject({ choices: [parse('crash n1')], notes: [{ kind: 'role', node: 'n1', leads: true }] });
   });
 });

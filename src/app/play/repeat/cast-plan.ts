@@ -4,17 +4,21 @@
  */
 import { keepValidLines } from '#app/play/start/resize.ts';
 import { nextMoment } from '#app/run/simulate.ts';
-import type { Miss, StepNote } from '#app/run/steps.ts';
+import { isSymbolic } from '#app/share/step-lines.ts';
+import type { Miss, StepNote } from '#app/share/steps.ts';
+import { runToEnd } from '#base/run-to-end.ts';
 import { initialWorld } from '#kernel/initial-world.ts';
 import { leaderOf, withLeaderName } from '#kernel/plan.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
 import { nodesOf } from '#model/choice-nodes.ts';
-import { LEADER, type Choice } from '#model/choice.ts';
+import { CATEGORY, LEADER, type Choice } from '#model/choice.ts';
 import type { Millis } from '#model/protocol.ts';
+import { printPlan } from '#model/text.ts';
 import type { Planned, Scenario } from '#model/trace.ts';
 import { LIMITS, type World } from '#model/world.ts';
 import { Cast, LEADER_WAIT_MS } from './cast.ts';
 import type { Setup, Situation } from './counterpart.ts';
+import { followRepair } from './follow-fault.ts';
 import { recast, type Casting } from './recast.ts';
 import { keysNote, notesOn, type Occurrence } from './step-notes.ts';
 
@@ -59,8 +63,26 @@ export function* castPlan(original: Setup, resized: Scenario): Generator<undefin
   return lines;
 }
 
+/** Gives each repair in another protocol's version of a plan to the server that the fault has hit there. */
+export function withFollowingRepairs(original: Setup, other: Setup): Scenario {
+  const { plan } = other.scenario;
+  if (!plan.some(([, choice]) => CATEGORY[choice.type] === 'fault' && isSymbolic(choice, other))) return other.scenario;
+  const from = new PlannedRun(original);
+  const to = new PlannedRun(other);
+  const ahead = [...original.scenario.plan];
+  for (const [at, choice] of plan) {
+    if (CATEGORY[choice.type] === 'repair') {
+      while (ahead[0] !== undefined && ahead[0][0] < at) from.add(ahead.shift()!);
+      runToEnd(from.playUntil(at));
+      runToEnd(to.playUntil(at));
+    }
+    to.add([at, followRepair(choice, from, to)]);
+  }
+  return printPlan(to.scenario.plan) === printPlan(plan) ? other.scenario : to.scenario;
+}
+
 /** An operator's command can name servers too. */
-function namesServers(choice: Choice, { scenario }: Setup): boolean {
+export function namesServers(choice: Choice, { scenario }: Setup): boolean {
   const words = [...nodesOf(choice), ...(choice.type === 'request' ? choice.command.split(/\W+/) : [])];
   return words.some((word) => scenario.servers.includes(word));
 }

@@ -53,11 +53,13 @@ export function kindOf({ plugin }: Setup, { from, to, message }: Packet): string
   return `${from} ${to} ${viewOf(plugin, FIXED_LANGUAGE).message(message).type}`;
 }
 
-/** A heartbeat must not stand in for an entry, a refusal for a vote, or a moving message for a held one. */
+/** A heartbeat must not stand in for an entry, a refusal for a vote, or a moving message for a held one. Links store this. */
 export function contentOf({ plugin }: Setup, { message, held }: Packet): string {
   const { type, kind, answer } = viewOf(plugin, FIXED_LANGUAGE).message(message);
-  return `${type} ${kind} ${answer} ${Boolean(held)}`;
+  return [type, kind, answer, held ? 'held' : ''].join('|');
 }
+
+export const typeInContent = (content: string): string => content.split('|')[0]!;
 
 /** Whether both events made the same choice at the same time, regardless of the outcome. */
 export function isSameChoice(one: Moment | undefined, other: Moment | undefined): boolean {

@@ -1,5 +1,5 @@
 /** Says why a step was not repeated, or how it differs from the original. */
-import type { Miss, StepNote } from '#app/run/steps.ts';
+import type { Miss, StepNote } from '#app/share/steps.ts';
 import type { Language } from '#model/language.ts';
 import { explainRefusal } from '#model/strings/strings.ts';
 import { outcomeStrings } from './strings/en.ts';

@@ -1,6 +1,6 @@
 /** Rewrites a choice for a resized cluster, so that it acts on the servers that have the same roles. */
 import { groupsOf, isCut } from '#app/run/sides.ts';
-import type { Miss } from '#app/run/steps.ts';
+import type { Miss } from '#app/share/steps.ts';
 import { addCuts, isolateNode } from '#kernel/cuts.ts';
 import { linksBetween } from '#kernel/partitions.ts';
 import { refusal } from '#kernel/permits.ts';

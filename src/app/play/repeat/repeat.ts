@@ -1,38 +1,45 @@
 /** Finds the choices that repeat a step in a run whose servers, links or messages may differ. */
 import { allRepairsAt } from '#app/play/faults/heal.ts';
 import { addNodes, removeNodes } from '#app/play/start/other-nodes.ts';
-import type { Branch } from '#app/run/branch.ts';
 import { dropsLastMessage, dropsOf, messagesFrom } from '#app/run/last-messages.ts';
 import { reconnectAt, resolveLineAt } from '#app/run/reconnect.ts';
 import { nextMoment } from '#app/run/simulate.ts';
-import type { Miss, Step } from '#app/run/steps.ts';
+import type { Step } from '#app/run/steps.ts';
+import { isSymbolic, pressOf, type Button } from '#app/share/step-lines.ts';
+import type { Miss } from '#app/share/steps.ts';
 import { addCuts, isolateNode } from '#kernel/cuts.ts';
 import { reasonWithoutEffect } from '#kernel/idle-lines.ts';
 import { linksBetween, linksWithin } from '#kernel/partitions.ts';
 import { refusal } from '#kernel/permits.ts';
-import { nodeOf, nodesOf } from '#model/choice-nodes.ts';
-import type { Choice, ChoiceOf } from '#model/choice.ts';
+import { serversInRole } from '#kernel/plan.ts';
+import { LEADER, type Choice, type ChoiceOf } from '#model/choice.ts';
 import { freeClientNames } from '#model/clients.ts';
-import type { Millis } from '#model/protocol.ts';
+import type { Millis, NodeId } from '#model/protocol.ts';
 import { parse, print } from '#model/text.ts';
 import { endsOf, type Moment, type World } from '#model/world.ts';
 import { isResized, type Cast } from './cast.ts';
-import { buttonOf, type Button } from './clicks.ts';
-import { counterpart, type Situation } from './counterpart.ts';
+import type { Replay } from './clicks.ts';
+import { contentOf, counterpart, type Situation } from './counterpart.ts';
+import { followFault, followRepair } from './follow-fault.ts';
 import { matchTargets, recast, type Casting } from './recast.ts';
 import { ownSpares } from './spares.ts';
 
-/** A run that is being computed, without its checks. */
-export type Replay = Pick<Branch, 'plugin' | 'scenario' | 'script' | 'moments'>;
+/** The run in which a step was made, and the event before it. They give its names their meaning. */
+export interface Origin {
+  readonly run: Replay;
+  readonly seq: number;
+}
 
 export interface Attempt {
   /** `index` is the step's choice that the event repeats. It is null for a client that had to be added first. */
   readonly events: readonly { readonly choice: Choice; readonly moment: Moment; readonly index: number | null }[];
   readonly miss: Miss | null;
+  /** The choices that were not possible, unless the step failed as a whole. */
+  readonly failed?: readonly Choice[];
 }
 
-/** Computes the events of a step at the end of `run`, which it does not change. */
-export function attemptStep(step: Step, run: Replay, at: Millis, cast: Cast): Attempt {
+/** Computes the events of a step at the end of `run`, which it does not change. Without an origin, its names are literal. */
+export function attemptStep(step: Step, origin: Origin | null, run: Replay, at: Millis, cast: Cast): Attempt {
   const events: Attempt['events'][number][] = [];
   let { world } = run.moments.at(-1)!;
   const make = (wanted: Choice, index: number | null = null): Miss | null => {
@@ -55,14 +62,21 @@ export function attemptStep(step: Step, run: Replay, at: Millis, cast: Cast): At
       const { servers } = run.scenario;
       make({ type: 'client', node: choice.node, to: servers.find((id) => id === choice.to) ?? servers[0]! });
     }
-    const choices = translate(step, index, { ...run, world }, cast);
+    const to = events.length === 0 ? run : { ...run, moments: [...run.moments, ...events.map(({ moment }) => moment)] };
+    const from = origin && {
+      ...origin.run,
+      world: (origin.run.moments[origin.seq + index] ?? origin.run.moments.at(-1)!).world,
+    };
+    const choices = translate(choice, step.message, { ...to, world }, from && { from, to: { ...to, world }, cast });
     return 'kind' in choices ? choices : (choices.map((one) => make(one, index)).find((miss) => miss !== null) ?? null);
   });
   const isRequest = step.choices.at(-1)!.type === 'request';
   if (isRequest && misses.at(-1) !== null) return { events: [], miss: misses.at(-1)! };
   // A request may no longer have to cancel the script or its client's previous request.
   const isNeedless = ({ type }: Choice): boolean => isRequest && (type === 'skip' || type === 'fire');
-  return { events, miss: misses.find((miss, index) => miss !== null && !isNeedless(step.choices[index]!)) ?? null };
+  const failed = step.choices.filter((choice, index) => misses[index] !== null && !isNeedless(choice));
+  const miss = misses[step.choices.indexOf(failed[0]!)] ?? (events.length === 0 ? { kind: 'unchanged' } : null);
+  return { events, miss, failed };
 }
 
 /** Whether a change to the network changed nothing. An action on a server or a message is refused instead. */
@@ -76,22 +90,20 @@ function absentClients({ scenario }: Replay, world: World): readonly string[] {
   return freeClientNames(scenario).filter((id) => !(id in world.nodes));
 }
 
-/** Whether the choice has a name that is resolved when it runs, as in `crash leader`. */
-export function isSymbolic(choice: Choice, { moments }: { readonly moments: readonly Moment[] }): boolean {
-  const { nodes } = moments.at(-1)!.world;
-  return nodeOf(choice)?.includes(',') === true || nodesOf(choice).some((id) => !(id in nodes));
-}
-
-function translate(step: Step, index: number, to: Replay & Situation, cast: Cast): readonly Choice[] | Miss {
-  const { made } = step;
-  const choice = step.choices[index]!;
-  if (made === undefined) return resolveLineAt(to, to.moments.length - 1, choice);
-  const from = { ...made.run, world: (made.run.moments[made.seq + index] ?? made.run.moments.at(-1)!).world };
-  const button = from.scenario.protocol === to.scenario.protocol ? buttonOf(step) : null;
-  if (button !== null && button.node in from.world.nodes) return press(button, to, { from, to, cast });
-  if ('keepsCuts' in choice || isSymbolic(choice, made.run)) return resolveLineAt(to, to.moments.length - 1, choice);
+function translate(
+  choice: Choice,
+  message: Step['message'],
+  to: Replay & Situation,
+  casting: Casting | null,
+): readonly Choice[] | Miss {
+  const button = pressOf(choice);
+  if (button !== null) return press(button, to, casting);
+  if ('packet' in choice && message !== undefined) return findMessage(choice, message, to);
   const present = 'packet' in choice ? choice : removeNodes(choice, absentClients(to, to.world));
-  const choices = repeatChoice(present, { from, to, cast });
+  if (casting === null || 'keepsCuts' in choice || isSymbolic(choice, casting.from))
+    return resolveLineAt(to, to.moments.length - 1, present);
+  const { from } = casting;
+  const choices = repeatChoice(present, casting);
   if ('kind' in choices || choice.type !== 'partition' || restoresLinks(from.world, choice)) return choices;
   // A drawn partition only cuts, so it must not restore a link that an edit has cut before it.
   return choices.map((one) =>
@@ -101,15 +113,41 @@ function translate(step: Step, index: number, to: Replay & Situation, cast: Cast
   );
 }
 
-/** Works out again which links the button changes. */
-function press({ verb, node: original }: Button, { moments }: Replay, casting: Casting): readonly Choice[] | Miss {
-  const { from, to, cast } = casting;
-  const miss = isResized(from, to) ? matchTargets([original], verb === 'reconnect', casting) : null;
-  if (miss !== null) return miss;
-  const node = cast.partnerOf(original) ?? original;
-  if (!(node in to.world.nodes)) return { kind: 'no-node', node };
-  const choice = verb === 'isolate' ? isolateNode(to.world, node) : reconnectAt(moments, moments.length - 1, [node]);
+/** Works out again which links or messages the button acts on. */
+function press(button: Button, to: Replay & Situation, casting: Casting | null): readonly Choice[] | Miss {
+  const { moments, world } = to;
+  const node = findTarget(button, to, casting);
+  if (typeof node !== 'string') return node;
+  if (!(node in world.nodes)) return node === LEADER ? { kind: 'no-leader' } : { kind: 'no-node', node };
+  if (button.verb === 'lose messages') {
+    const { status } = world.nodes[node]!;
+    const drops = dropsOf(messagesFrom(world, node));
+    return status !== 'down' ? { kind: 'status', node, status } : drops.length > 0 ? drops : { kind: 'no-message' };
+  }
+  const choice = button.verb === 'isolate' ? isolateNode(world, node) : reconnectAt(moments, world.seq, [node]);
   return choice === null ? { kind: 'unchanged' } : [choice];
+}
+
+function findTarget({ verb, node }: Button, to: Situation, casting: Casting | null): NodeId | Miss {
+  const [holder] = serversInRole(to.plugin.protocol, to.scenario, to.world, node);
+  if (holder !== undefined || casting === null || !(node in casting.from.world.nodes)) return holder ?? node;
+  if (isByRole(casting))
+    return matchTargets([node], verb !== 'isolate', casting) ?? casting.cast.partnerOf(node) ?? node;
+  return verb === 'isolate' ? node : followFault(node, verb === 'reconnect' ? 'isolated' : 'down', casting.from, to);
+}
+
+/** Finds a message on the same link with this content, and prefers the one with the same number. */
+function findMessage(choice: Extract<Choice, { packet: unknown }>, content: string, at: Situation): Choice[] | Miss {
+  const [sender, receiver] = endsOf(choice.packet);
+  const alike = at.world.packets.filter(
+    (one) => one.from === sender && one.to === receiver && contentOf(at, one) === content,
+  );
+  const match = alike.find(({ id }) => id === choice.packet) ?? alike[0];
+  return match === undefined ? { kind: 'no-message' } : [{ ...choice, packet: match.id }];
+}
+
+function isByRole({ from, to, cast }: Casting): boolean {
+  return cast.isByRole || isResized(from, to);
 }
 
 function restoresLinks({ links }: World, { groups }: ChoiceOf<'partition'>): boolean {
@@ -119,7 +157,7 @@ function restoresLinks({ links }: World, { groups }: ChoiceOf<'partition'>): boo
 /** Servers are matched by role if the cluster was resized, and otherwise by name. */
 export function repeatChoice(choice: Choice, casting: Casting): readonly Choice[] | Miss {
   const { from, to } = casting;
-  if (isResized(from, to)) {
+  if (isByRole(casting)) {
     const same = recast(choice, casting);
     return 'kind' in same ? same : [same];
   }
@@ -127,7 +165,11 @@ export function repeatChoice(choice: Choice, casting: Casting): readonly Choice[
   if (isOtherSystem && 'packet' in choice && [from, to].every(({ world }) => dropsLastMessage(world, choice)))
     return loseLastMessages(choice.packet, from, to) ?? { kind: 'no-message' };
   const shared = from.scenario.servers.filter((id) => to.scenario.servers.includes(id));
-  const adapted = addNodes(removeNodes(choice, ownSpares(from, to)), ownSpares(to, from), shared);
+  const adapted = addNodes(
+    removeNodes(followRepair(choice, from, to), ownSpares(from, to)),
+    ownSpares(to, from),
+    shared,
+  );
   const same = counterpart(adapted, from, to);
   if (same !== null) return [same];
   return { kind: 'packet' in choice ? 'no-message' : 'not-understood' };

@@ -1,16 +1,19 @@
 /** The steps of a run in time order, with what became of each. */
 import type { Branch } from '#app/run/branch.ts';
-import type { Miss, Repeated, Step, StepNote } from '#app/run/steps.ts';
+import { momentsAfter } from '#app/run/simulate.ts';
+import type { Step } from '#app/run/steps.ts';
+import type { Miss, StepNote } from '#app/share/steps.ts';
 import { reasonWithoutEffect } from '#kernel/idle-lines.ts';
+import { clockScheduler } from '#kernel/schedule.ts';
 import { CATEGORY, type Choice } from '#model/choice.ts';
 import { isSkipped } from '#model/detours.ts';
 import type { NodeId } from '#model/protocol.ts';
-import type { Planned, Scenario } from '#model/trace.ts';
+import { print } from '#model/text.ts';
+import type { Planned } from '#model/trace.ts';
 import type { Moment } from '#model/world.ts';
-import type { CarriedOver } from './carry-over.ts';
-import type { CastLine } from './cast-plan.ts';
-import { clicksOf, intentions } from './clicks.ts';
-import { isIdleAt, isSymbolic } from './repeat.ts';
+import { placedSteps, shownStep } from './clicks.ts';
+import { isIdleAt } from './repeat.ts';
+import { fittedOf, keptLinesOf } from './resize-scenario.ts';
 
 export interface ListedStep extends Step {
   /** The step's last event, or null if it has none, or none yet. */
@@ -19,95 +22,90 @@ export interface ListedStep extends Step {
   readonly notes: readonly StepNote[];
 }
 
-type Plan = Scenario['plan'];
-
-// A link holds only what happened, so the following lasts until a reload.
-/** The steps that were not done, by the moment at which they were tried. A branch from before that moment lacks them. */
-const missedSteps = new WeakMap<Moment, readonly ListedStep[]>();
-/** By the step's first event. */
-const outcomes = new WeakMap<Moment, Pick<ListedStep, 'miss' | 'notes'>>();
-/** The lines that a resized plan had to leave out. */
-const missedLines = new WeakMap<Plan, readonly ListedStep[]>();
-/** By the line's choice. */
-const lineNotes = new WeakMap<Choice, readonly StepNote[]>();
-
 export function stepsOf(run: Branch): readonly ListedStep[] {
-  const missed = [
-    ...missedLinesOf(run.wholePlan ?? run.scenario.plan),
-    ...run.moments.flatMap((moment) => missedSteps.get(moment) ?? []),
-  ];
-  const done = [...listPlan(run), ...listClicks(run)].toSorted(
+  return [...listPlan(run), ...listClicks(run)].toSorted(
     (a, b) => a.at - b.at || (a.event ?? Infinity) - (b.event ?? Infinity) || 0,
   );
-  return [...done, ...missed].toSorted((a, b) => a.at - b.at);
 }
 
-function listPlan({ moments, scenario, script }: Branch): readonly ListedStep[] {
+export function listPlan(run: Branch): readonly ListedStep[] {
+  const { moments, scenario, script } = run;
+  const fitted = fittedOf(run);
+  const kept = keptLinesOf(fitted);
   const manual = new Set(script.map(([seq]) => seq + 1));
   const { world: end } = moments.at(-1)!;
   let seq = 0;
-  return scenario.plan.map(([at, choice], index) => {
+  const done = scenario.plan.map(([at, choice], index): ListedStep => {
     while (seq < moments.length && moments[seq]!.world.planned <= index) seq += 1;
-    const step = { at, choices: [choice], source: 'plan', notes: lineNotes.get(choice) ?? [] } as const;
+    const { notes = [] } = fitted.plan.find(({ line }) => line === kept[index]) ?? {};
+    const step = { at, choices: [choice], source: 'plan', lines: [kept[index]!], notes } as const;
     if (seq === 0) return { ...step, event: null, miss: null };
     if (seq === moments.length || manual.has(seq))
       return { ...step, event: null, miss: manual.has(seq) || isSkipped(end, choice) ? { kind: 'skipped' } : null };
     const why = reasonWithoutEffect(moments[seq]!, moments[seq - 1]!.world);
     return { ...step, event: seq, miss: why?.kind === 'postponed' ? null : why };
   });
-}
-
-function listClicks(run: Branch): readonly ListedStep[] {
-  const { moments } = run;
-  return clicksOf(run).map((step) => {
-    const { seq } = step.made!;
-    const first = moments[seq + 1]!;
-    const events = Math.min(intentions.get(first)?.events ?? step.choices.length, moments.length - 1 - seq);
-    const { miss = null, notes = [] } = outcomes.get(first) ?? {};
-    const isIdle = events === 1 && isIdleAt(run, seq + 1);
-    return { ...step, event: seq + events, notes, miss: miss ?? (isIdle ? { kind: 'unchanged' } : null) };
+  const leftOut = fitted.plan.flatMap(({ line, miss, notes = [] }): ListedStep[] => {
+    const [at, choice] = fitted.start.plan[line]!;
+    return miss ? [{ at, choices: [choice], source: 'plan', lines: [line], event: null, miss, notes }] : [];
   });
+  return [...joinPreparations(done, findOrderingLines(run)), ...leftOut];
 }
 
-/** Records what a replay knows and its script does not. `run` is the result of the replay. */
-export function keepOutcome({ moments }: Pick<CarriedOver, 'moments'>, repeated: readonly Repeated[]): void {
-  for (const { step, at, seq, choices, miss, notes } of repeated) {
-    const first = moments[seq + 1];
-    if (choices.length > 0 && first !== undefined) {
-      const isTyped = step.choices.some((choice) => isSymbolic(choice, step.made?.run ?? { moments }));
-      const { isHeal = false } = step;
-      intentions.set(first, { events: choices.length, isHeal, ...(isTyped && { choices: step.choices }) });
-      outcomes.set(first, { miss, notes });
-    } else {
-      const before = moments[seq] ?? moments.at(-1)!;
-      const missed = { ...step, at, event: null, miss: miss ?? { kind: 'full' }, notes: [] } as const;
-      missedSteps.set(before, [...(missedSteps.get(before) ?? []), missed]);
+/** A line that only keeps the order of events, or places the client of the next request, joins the step that it prepares. */
+function joinPreparations(lines: readonly ListedStep[], ordering: ReadonlySet<number>): readonly ListedStep[] {
+  const steps: ListedStep[] = [];
+  for (const [index, line] of [...lines.entries()].toReversed()) {
+    const next = steps.at(-1);
+    const [choice, request] = [line.choices[0]!, next?.choices[0]];
+    const isPlacement = choice.type === 'client' && request?.type === 'request' && request.node === choice.node;
+    if (next?.at !== line.at || !(ordering.has(index) || (isPlacement && next.lines!.length === 1))) steps.push(line);
+    else {
+      const choices = isPlacement ? [choice, ...next.choices] : next.choices;
+      steps[steps.length - 1] = { ...next, choices, lines: [...line.lines!, ...next.lines!] };
     }
   }
+  return steps.toReversed();
 }
 
-export function missedLinesOf(plan: Plan): readonly ListedStep[] {
-  return missedLines.get(plan) ?? [];
-}
-
-/** The lines that a new size left out stay in the list of a changed plan. */
-export function keepMissedLines(plan: Plan, lines: readonly ListedStep[]): void {
-  missedLines.set(plan, [...missedLinesOf(plan), ...lines]);
-}
-
-/** Returns the plan of a resized scenario, and records what became of its lines. */
-export function planOfLines(lines: readonly CastLine[]): Plan {
-  const plan: Planned[] = [];
-  const missed: ListedStep[] = [];
-  for (const { line, miss, notes } of lines) {
-    // The original scenario may have the same choice, without the notes.
-    const [at, choice] = [line[0], { ...line[1] }];
-    lineNotes.set(choice, notes);
-    if (miss === null) plan.push([at, choice]);
-    else missed.push({ at, choices: [choice], source: 'plan', isLeftOut: true, event: null, miss, notes });
+/** A copied plan lists the events that came before a click in its millisecond. They would also happen without their lines. */
+function findOrderingLines(run: Branch): ReadonlySet<number> {
+  const { scenario, moments } = run;
+  const { plan } = scenario;
+  const isAutomatic = ([at, { type }]: Planned): boolean =>
+    type === 'deliver' || type === 'fire' || (type === 'restart' && at === 0);
+  const mayOrder = (index: number): boolean => isAutomatic(plan[index]!) && plan[index + 1]?.[0] === plan[index]![0];
+  const last = [...plan.keys()].findLast(mayOrder) ?? -1;
+  const unplanned = clockScheduler({ ...scenario, plan: [] });
+  const found = new Set<number>();
+  let before: Moment = moments[0]!;
+  for (const moment of last < 0 ? [] : pastAndFuture(run)) {
+    const index = before.world.planned;
+    if (index > last) break;
+    const [due = Infinity, choice] = (moment.world.planned > index && mayOrder(index) && unplanned(before.world)) || [];
+    if (choice !== undefined && due <= plan[index]![0] && print(choice) === print(plan[index]![1])) found.add(index);
+    before = moment;
   }
-  missedLines.set(plan, missed);
-  return plan;
+  return found;
+}
+
+function* pastAndFuture(run: Branch): Generator<Moment> {
+  yield* run.moments.slice(1);
+  yield* momentsAfter(run, run.moments.length - 1);
+}
+
+export function listClicks(run: Branch): readonly ListedStep[] {
+  return placedSteps(run).map((placed, index) => {
+    const { seq, events, miss = null, notes = [] } = placed;
+    const isIdle = events === 1 && isIdleAt(run, seq + 1);
+    return {
+      ...shownStep(run, placed),
+      stored: { branch: run.id, index },
+      event: events === 0 ? null : seq + events,
+      miss: miss ?? (isIdle ? { kind: 'unchanged' } : null),
+      notes,
+    };
+  });
 }
 
 /** The server that a fault or a request is aimed at. */

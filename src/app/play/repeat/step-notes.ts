@@ -1,7 +1,7 @@
 /** Finds how a repeated step differs from the original, so that its meaning never changes silently. */
 import { foundersOf } from '#app/play/start/founders.ts';
 import { groupsOf, isCut } from '#app/run/sides.ts';
-import type { StepNote } from '#app/run/steps.ts';
+import type { StepNote } from '#app/share/steps.ts';
 import { envOf } from '#kernel/initial-world.ts';
 import { leaderOf } from '#kernel/plan.ts';
 import { nodesOf } from '#model/choice-nodes.ts';

@@ -14,7 +14,6 @@ import {
 } from '#model/start.ts';
 import type { Scenario } from '#model/trace.ts';
 import { isEmptyRow, readRow, toHalfWidth, writeRow } from './row-text.ts';
-import { leftOutFacts } from '#app/share/left-out-facts.ts';
 import { tableSentence } from '#app/share/strings/en-table.ts';
 import { startStrings } from './strings/en.ts';
 import { reasonText } from './warning.ts';
@@ -81,7 +80,7 @@ export function rowsOf({ plugin, model, scenario }: StartContext): readonly Row[
     text: writeRow(model.kind, model.cellsOf(diskOf(disks, id), env)),
     fields: without(diskOf(disks, id), cellFields),
     isStopped: scenario.stopped?.includes(id) === true,
-    facts: leftOutFacts.get(scenario)?.[place],
+    facts: scenario.leftOutFacts?.[place],
   }));
   return asTails(model, rows, env) ?? rows;
 }
@@ -165,7 +164,11 @@ export interface ReadStart {
 /** `limit` is the most entries in a row. */
 export function readRows(context: StartContext, rows: readonly Row[], limit = MAX_TYPED_ENTRIES): ReadStart {
   const { plugin, model, scenario: base } = context;
-  const { stopped: _, ...sized } = rows.length === base.servers.length ? base : resized(plugin, base, rows.length);
+  const {
+    stopped: _,
+    leftOutFacts: __,
+    ...sized
+  } = rows.length === base.servers.length ? base : resized(plugin, base, rows.length);
   const stopped = sized.servers.filter((_id, place) => rows[place]!.isStopped);
   const bare: Scenario = { ...sized, plan: [], disks: {}, ...(stopped.length > 0 && { stopped }) };
   const env = envOf(plugin.protocol, bare, bare.servers[0]!);
@@ -180,11 +183,7 @@ export function readRows(context: StartContext, rows: readonly Row[], limit = MA
   if (problem !== undefined) return { scenario: bare, problem, assumed: [] };
   const disks = model.fill(given, env);
   const found = model.findContradiction(disks, env);
-  const scenario = { ...bare, disks };
-  leftOutFacts.set(
-    scenario,
-    rows.map(({ facts = [] }) => facts),
-  );
+  const scenario = { ...bare, disks, leftOutFacts: rows.map(({ facts = [] }) => facts) };
   const promisers = bare.servers.filter(
     (_id, place) => model.kind === 'votes' && readRow('votes', rows[place]!.text)[0]?.value === '',
   );

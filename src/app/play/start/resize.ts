@@ -12,10 +12,11 @@ import { assemble, problemIn } from '#app/share/scenario.ts';
  */
 export function resized(plugin: ProtocolPlugin, given: Scenario, servers: number): Scenario {
   const { servers: were, clients, seed, network, config, off, uncorrected } = given;
-  const { plan, disks, stopped: down = [] } = given;
+  const { plan, disks, stopped: down = [], leftOutFacts } = given;
   const gone = were.slice(servers);
-  const names = (text: unknown): boolean =>
-    typeof text === 'string' && text.split(/\W+/).some((word) => gone.includes(word));
+  // A setting may have been chosen in a larger cluster.
+  const isGone = (word: string): boolean => gone.includes(word) || Number(/^n(\d+)$/.exec(word)?.[1]) > servers;
+  const names = (text: unknown): boolean => typeof text === 'string' && text.split(/\W+/).some(isGone);
   const settings = Object.fromEntries(Object.entries(config).filter(([, value]) => !names(value)));
   const parts = { servers, clients, seed, network, off, uncorrected };
   const kept = assemble(plugin, { ...parts, settings }).scenario;
@@ -24,6 +25,7 @@ export function resized(plugin: ProtocolPlugin, given: Scenario, servers: number
   return {
     ...scenario,
     ...(stopped.length > 0 && { stopped }),
+    ...(leftOutFacts && { leftOutFacts: leftOutFacts.slice(0, servers) }),
     plan: keepValidLines(
       plugin,
       scenario,

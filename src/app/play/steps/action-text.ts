@@ -1,5 +1,4 @@
 /** Prints and reads the text of the Action field, which uses the page's words, such as `write x = 2 on n3`. */
-import { buttonOf } from '#app/play/repeat/clicks.ts';
 import { isCommand, typedCommand } from '#app/play/faults/typed-command.ts';
 import { clientsOf, type Branch } from '#app/run/branch.ts';
 import type { Step } from '#app/run/steps.ts';
@@ -10,6 +9,7 @@ import {
   suggestRequest,
 } from '#app/share/plan-line-problem.ts';
 import { problemIn } from '#app/share/scenario.ts';
+import { buttonOf, choiceFor } from '#app/share/step-lines.ts';
 import { nodesOf } from '#model/choice-nodes.ts';
 import type { Choice, ChoiceOf } from '#model/choice.ts';
 import { withPlannedClients } from '#model/clients.ts';
@@ -35,6 +35,7 @@ const SENDER = /^([a-z][\w.,:-]*)(?::\s|：)\s*(.+)$/i;
 const USUAL_REQUEST = /^(?:write|read|propose)(?:\s|$)/i;
 /** Other commands can contain these prepositions themselves, so only `on` names their server. */
 const USUAL_SERVER = /^(.+?)\s+(?:on|at|to|from)\s+(?:the\s+)?([a-z]\S*)$/i;
+const LOSE_MESSAGES = /^lose (?:the )?messages (?:of )?([\w-]+)$/i;
 const SERVER = /^(.+?)\s+on\s+(?:the\s+)?([a-z]\S*)$/i;
 
 /** The choices that the user sees. Those that only prepare a request, such as placing its client, are left out. */
@@ -44,8 +45,6 @@ export function shownChoices({ choices }: Step): readonly Choice[] {
 
 export function printAction(branch: Branch, step: Step): string {
   if (step.isHeal) return 'heal';
-  const button = buttonOf(step);
-  if (button !== null) return `${button.verb} ${button.node}`;
   return shownChoices(step)
     .map((choice) => (choice.type === 'request' ? printRequest(branch, choice) : printFault(choice)))
     .join('; ');
@@ -86,6 +85,8 @@ export function exampleActions(branch: Branch): readonly string[] {
 }
 
 function printFault(choice: Choice): string {
+  const button = buttonOf(choice);
+  if (button !== null) return `${button.verb} ${button.node}`;
   if (choice.type === 'crash' && choice.lose === ALL_WRITES) return `power failure ${choice.node}`;
   if (choice.type === 'backup') return `back up ${choice.node}`;
   if (choice.type === 'mend')
@@ -141,6 +142,8 @@ function splitActions(text: string): readonly string[] {
 
 function readLine(scenario: Scenario, text: string): Choice {
   if (text.startsWith('hold request ')) return parse(text);
+  const [, node] = LOSE_MESSAGES.exec(text) ?? [];
+  if (node !== undefined) return choiceFor({ verb: 'lose messages', node });
   return parse(translatePlanLine(NO_TIME + text, scenario).slice(NO_TIME.length));
 }
 
@@ -163,6 +166,9 @@ function readRequest({ plugin: { commands }, scenario }: Branch, text: string): 
 function mayBeFault(commands: Branch['plugin']['commands'], words: string): boolean {
   const verb = words.split(/\s/)[0]!.toLowerCase();
   return (
-    isVerb(verb) || beginsPhrase(verb) || /^(?:isolate|reconnect)$/.test(verb) || isCommand(commands, 'no such command')
+    isVerb(verb) ||
+    beginsPhrase(verb) ||
+    /^(?:isolate|reconnect|lose)$/.test(verb) ||
+    isCommand(commands, 'no such command')
   );
 }

@@ -1,4 +1,4 @@
-import { stepsOf } from '#app/play/repeat/step-list.ts';
+import { listClicks } from '#app/play/repeat/step-list.ts';
 import type { Branch } from '#app/run/branch.ts';
 import type { Language } from '#model/language.ts';
 import { print } from '#model/text.ts';
@@ -8,6 +8,6 @@ import { rowOf } from './rows.ts';
 export function branchName(branch: Branch, language: Language): string {
   const { name, parent, script } = branch;
   const line = script.find(([seq, , choice]) => seq >= (parent?.seq ?? 0) && print(choice) === name);
-  const step = line && stepsOf(branch).find(({ source, event }) => source === 'user' && (event ?? 0) > line[0]);
+  const step = line && listClicks(branch).find(({ event }) => (event ?? 0) > line[0]);
   return step === undefined ? name : rowOf(branch, step, language).label;
 }

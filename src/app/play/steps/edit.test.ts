@@ -45,7 +45,7 @@ async function splitBrain(): Promise<Lab> {
   await goTo(lab, 2_000);
   await write(lab, 'put x 3', 'n1');
   await goTo(lab, 2_500);
-  await lab.chooseAll(allRepairsAt(branchOf(lab), lab.store.getState().cursor));
+  await lab.chooseAll(allRepairsAt(branchOf(lab), lab.store.getState().cursor), false, true);
   return lab;
 }
 
@@ -156,7 +156,7 @@ describe('an edit', () => {
     await resizeRun(lab, 2);
     expect(listedRows(lab).at(-1)).toMatch(/^100 Crash n3 \(script\) Not done/);
     await submitStep(lab, 2, { time: '300' });
-    expect(listedRows(lab).at(-1)).toMatch(/^300 Crash n3 Not done/);
+    expect(listedRows(lab).at(-1)).toMatch(/^300 Crash n3 \(script\) Not done/);
     await submitStep(lab, 2, { action: 'restart n1' });
     expect(scriptOf(lab)).toEqual(['300 restart n1']);
   });

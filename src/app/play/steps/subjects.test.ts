@@ -43,7 +43,7 @@ async function clickedRun(plugin: ProtocolPlugin): Promise<Lab> {
   await goTo(lab, 907);
   await lab.choose(isolateNode(branchOf(lab).moments[cursor()]!.world, scenario.servers[0]!)!);
   await goTo(lab, 1_103);
-  await lab.chooseAll(allRepairsAt(branchOf(lab), cursor()));
+  await lab.chooseAll(allRepairsAt(branchOf(lab), cursor()), false, true);
   await goTo(lab, 1_400);
   return lab;
 }

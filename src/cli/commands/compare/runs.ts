@@ -1,7 +1,7 @@
 /** Builds the two runs from the arguments of `compare`. */
 import type { Branch } from '#app/run/branch.ts';
 import type { Setup } from '#app/play/repeat/counterpart.ts';
-import type { CastLine } from '#app/play/repeat/cast-plan.ts';
+import { withFollowingRepairs, type CastLine } from '#app/play/repeat/cast-plan.ts';
 import { explainMiss } from '#app/play/repeat/outcome-text.ts';
 import { forProtocol } from '#app/play/compare/other-protocol.ts';
 import { startProblem } from '#app/share/start-problem.ts';
@@ -108,7 +108,7 @@ async function newRuns(context: Context, flags: Flags, first?: string, second?: 
   const { lines, ...b } = changed(
     context,
     flags,
-    translated,
+    translated.plugin === a.plugin ? translated : { ...translated, scenario: withFollowingRepairs(a, translated) },
     base.builtIn !== undefined && translated.plugin === a.plugin,
   );
   const why = startProblem(b);

@@ -58,7 +58,7 @@ export const STEPS: readonly Step[] = [
   {
     id: 'heal',
     isDone: ({ lab }) => repairsIn(lab).length === 0,
-    show: (lab) => void lab.chooseAll(repairsIn(lab)),
+    show: (lab) => void lab.chooseAll(repairsIn(lab), false, true),
   },
   { id: 'link', isDone: ({ hasPressedCopy }) => hasPressedCopy, show: () => press(COPY_LINK) },
   {

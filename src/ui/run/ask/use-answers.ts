@@ -6,7 +6,7 @@ import { startSearching, type Search } from '#app/play/ask/search-job.ts';
 import { assumesSize, findSizeWithWitness } from '#app/play/ask/sizes.ts';
 import type { AskPhrase } from '#app/play/ask/strings/en.ts';
 import { firstBranch } from '#app/run/branch.ts';
-import { factsLeftOutOf, leftOutFacts } from '#app/share/left-out-facts.ts';
+import { factsLeftOutOf } from '#app/share/left-out-facts.ts';
 import { TextError } from '#model/sentence.ts';
 import type { Asked } from '#ui/run/asking.ts';
 
@@ -34,7 +34,7 @@ function answerWithoutSearch(inquiry: Inquiry, { subject, isServer }: Asked): re
 /** Adds the size that a "no" about typed rows assumes, and one with which the answer is "yes". */
 async function withSize(inquiry: Inquiry, one: CardAnswer, ask: Search): Promise<CardAnswer> {
   const { plugin, scenario } = inquiry.branch;
-  const isTyped = (leftOutFacts.get(scenario)?.length ?? 0) > 0;
+  const isTyped = scenario.leftOutFacts !== undefined;
   if (!isTyped || !('reason' in one) || !assumesSize(one)) return one;
   const size = await findSizeWithWitness(inquiry, async (larger) => {
     const [found] = await ask(firstBranch(plugin, larger), 0, [one.question]);

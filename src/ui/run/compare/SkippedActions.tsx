@@ -1,7 +1,6 @@
 /** Lists the plan lines and actions that run B would skip, before the comparison starts. */
 import { useEffect, useState } from 'react';
-import { inSlices } from '#app/run/slices.ts';
-import { findSkipped } from '#app/play/repeat/carry-over.ts';
+import { findSkipped } from '#app/play/compare/start.ts';
 import type { Setup } from '#app/play/repeat/counterpart.ts';
 import type { Translated } from '#app/play/compare/other-protocol.ts';
 import { LETTERS } from '#app/play/compare/pair.ts';
@@ -14,7 +13,7 @@ export function SkippedActions({ setup }: { readonly setup: Setup | Translated }
   const [found, setFound] = useState<{ readonly setup: Setup; readonly actions: readonly string[] }>();
   useEffect(() => {
     const stop = new AbortController();
-    void inSlices(findSkipped(branch, setup), stop.signal).then((actions) => actions && setFound({ setup, actions }));
+    void findSkipped(branch, setup, stop.signal).then((actions) => actions && setFound({ setup, actions }));
     return () => stop.abort();
   }, [branch, setup]);
   const lines = [...('leftOut' in setup ? setup.leftOut : []), ...(found?.setup === setup ? found.actions : [])];

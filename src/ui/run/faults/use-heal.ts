@@ -15,7 +15,7 @@ export function useHeal(): { readonly canHeal: boolean; readonly heal: () => voi
     const { branch, cursor, live } = controller.lab.store.getState();
     // Programs get one command at a time. Their clock stops meanwhile, so that the repairs are one round.
     const resume = live === undefined ? null : controller.lab.screen.suspend();
-    await controller.act(healChoices(branch, cursor, isExercise));
+    await controller.act(healChoices(branch, cursor, isExercise), true);
     for (const command of new Set(live?.standing.map(commandToEnd))) await followerOf(controller.lab).ask(command);
     resume?.();
   };

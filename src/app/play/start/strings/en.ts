@@ -35,6 +35,8 @@ const en = {
     title: (size: number) => `The number of servers cannot be changed to ${size}`,
     refersTo: (node: string, removed: string) =>
       `${node}’s starting state refers to ${removed}, which would be removed.`,
+    tooFewServers: (setting: string, asked: number, most: number, servers: number) =>
+      `${setting} cannot be ${asked}, because that needs more servers. With ${servers} servers, it can be at most ${most}.`,
     advice: 'Choose another number, or change the start first.',
     changed: 'The experiment has changed',
     splitsDifferently: (size: number) =>

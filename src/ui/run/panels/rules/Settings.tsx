@@ -1,5 +1,6 @@
 /** The settings of the scenario on screen; changing one runs the scenario again with it. */
 import { useId, useState } from 'react';
+import { settingsInUse } from '#app/play/start/settings-in-use.ts';
 import { joinSentences } from '#base/prose.ts';
 import { formSettings } from '#model/presets.ts';
 import type { Plain, Setting } from '#model/protocol.ts';
@@ -17,7 +18,7 @@ import styles from './Rules.module.css';
 import { Toggle } from './Toggle.tsx';
 
 export function Settings() {
-  const { plugin, config } = useLabState(({ branch }) => ({ plugin: branch.plugin, config: branch.scenario.config }));
+  const { plugin, scenario } = useLabState(({ branch }) => ({ plugin: branch.plugin, scenario: branch.scenario }));
   const { rules: strings } = useStrings(drawerStrings);
   return (
     <div className={styles.rules}>
@@ -25,7 +26,7 @@ export function Settings() {
       {plugin.protocol.settings.length === 0 && <p className={styles.soft}>{strings.noSettings}</p>}
       {plugin.presets !== undefined && <PresetCard presets={plugin.presets} />}
       <ul className={styles.list}>
-        {formSettings(plugin, config).map(({ setting, value }) => (
+        {formSettings(plugin, { ...scenario.config, ...settingsInUse(plugin, scenario) }).map(({ setting, value }) => (
           <SettingItem key={setting.key} setting={setting} value={value} />
         ))}
       </ul>

@@ -38,7 +38,8 @@ export async function changeSetting(lab: Lab, setting: Setting, value: Plain): P
   const { activity, isFreePlay } = controllerOf(lab);
   const task =
     activity.kind === 'guide' && !isFreePlay ? findTaskAction(lab, `set ${setting.key} ${String(value)}`) : null;
-  await (task?.() ?? rerun(lab, ({ config }) => ({ config: withSetting(plugin, config, setting, value) })));
+  await (task?.() ??
+    rerun(lab, ({ config }) => ({ config: withSetting(plugin, config, setting, value), entered: setting.key })));
 }
 
 /** Returns a function that performs the open task's action with this line, or null if the task offers none. */

@@ -5,7 +5,6 @@ import { readRows, rowsOf, type Row, type StartContext } from '#app/play/start/d
 import { endOfStart } from '#app/narration/rounds/stops.ts';
 import { controllerOf } from '#app/play/stepping/controller.ts';
 import { draftsOf } from '#app/screen/drafts.ts';
-import { factsLeftOutOf } from '#app/share/left-out-facts.ts';
 import type { Scenario } from '#model/trace.ts';
 import { useLab } from '#ui/shared/use-lab.ts';
 
@@ -16,7 +15,8 @@ const nameOfDraft = (context: StartContext): string =>
 /** A half-typed cell is not an error yet. */
 const TYPING_PAUSE_MS = 600;
 
-const keyOf = (scenario: Scenario): string => JSON.stringify([scenario, factsLeftOutOf(scenario)]);
+const keyOf = (scenario: Scenario): string =>
+  JSON.stringify({ ...scenario, leftOutFacts: scenario.leftOutFacts?.flat() ?? [] });
 
 /** The value as it was at the last pause in typing. */
 function useSettled(value: string | undefined): string | undefined {

@@ -6,6 +6,8 @@ export const table = translate<typeof startStrings>('start', {
   resize: {
     title: (size) => zh`无法把服务器数量改为 ${size}`,
     refersTo: (node, removed) => zh`${node} 的初始状态引用了将被移除的 ${removed}。`,
+    tooFewServers: (setting, asked, most, servers) =>
+      zh`${setting} 不能设为 ${asked}，因为这需要更多服务器。有 ${servers} 台服务器时，它最多为 ${most}。`,
     advice: '请选择其他数量，或先修改初始状态。',
     changed: '实验已改变',
     splitsDifferently: (size) => zh`脚本是为 ${size} 个节点的集群编写的，在当前集群中造成的网络分区与原来不同。`,
