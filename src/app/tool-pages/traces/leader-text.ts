@@ -238,11 +238,13 @@ function tellFindings(context: Context): readonly string[] {
   if (longest === undefined && serverGaps.length > 1 && isUnmeasured)
     sentences.push(strings.unmeasured(serverGaps.length));
   else if (lengthOf(alone) > lengthOf(widest)) {
-    sentences.push(tellServerGap(context, alone!.gap));
+    const text = tellServerGap(context, alone!.gap);
     const server = writerOf(context, alone!.gap.event);
     const count = serverGaps.filter(({ event }) => writerOf(context, event) === server).length;
     // Beside the cluster's gaps, not all of a server's own are listed.
-    if (count > 1 && longest === undefined) sentences.push(strings.longestOfServer(server, count));
+    if (count > 1 && longest === undefined)
+      sentences.push(strings.serverGapCount(server, count), strings.longestCase(text));
+    else sentences.push(text);
   }
   if (sentences.length === 0 && stepDown !== undefined) sentences.push(tellStatement(context, stepDown));
   return sentences;

@@ -92,7 +92,7 @@ test('the headline counts every time that a follower lost and found a leader', (
     .map((line) => `2025-03-01 09:00:${line.replace(' ', ' [myid:2] - INFO [QuorumPeer@1400] - ')}`)
     .join('\n');
   expect(tell([{ path: 'n2.log', text }]).headline).toBe(
-    'The logs show that a server found a leader 3 times, but not whether that leader was new. n2 entered an election, and knew no leader for 2 s. The log of n2 shows 3 periods without a leader, and that is the longest.',
+    'The logs show that a server found a leader 3 times, but not whether that leader was new. n2 was without a leader 3 times. In the longest case, n2 entered an election, and knew no leader for 2 s.',
   );
 });
 

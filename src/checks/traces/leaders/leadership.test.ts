@@ -257,7 +257,7 @@ describe('etcd 3.4.16, whose leader was killed and paused, before two and then a
 
   test('the leader’s log alone gives its silence before the restart', () => {
     expect(tell([files[2]!])[0]).toBe(
-      'The logs show 6 elections. n3 restarted, and knew no leader for 795 ms. n3 had logged nothing for 45.4 s. The log of n3 shows 6 periods without a leader, and that is the longest.',
+      'The logs show 6 elections. n3 was without a leader 6 times. In the longest case, n3 restarted, and knew no leader for 795 ms. n3 had logged nothing for 45.4 s.',
     );
   });
 

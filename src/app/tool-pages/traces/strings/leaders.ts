@@ -31,8 +31,9 @@ const en = {
   noElection: 'The logs show a leader, but not its election.',
   onlyJoins: (count: number) =>
     `The logs show that a server found a leader ${groupedQuantity(count, 'time')}, but not whether that leader was new.`,
-  longestOfServer: (server: string, count: number) =>
-    `The log of ${server} shows ${groupedQuantity(count, 'period')} without a leader, and that is the longest.`,
+  serverGapCount: (server: string, count: number) =>
+    `${server} was without a leader ${groupedQuantity(count, 'time')}.`,
+  longestCase: (text: string) => `In the longest case, ${text}`,
   longest: (range: string, isOpen: boolean) =>
     `The longest period without a known leader lasted ${range}${isOpen ? ', until the logs end' : ''}.`,
   briefLeader: (time: string, duration: string) =>

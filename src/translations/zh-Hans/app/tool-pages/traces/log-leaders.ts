@@ -26,7 +26,8 @@ export const table = translate<typeof leaderStrings>('logLeaders', {
   elections: (count, isMinimum) => zh`日志中${isMinimum ? '至少' : ''}有 ${count} 次成功的选举。`,
   noElection: '日志中有 Leader，但没有它当选的记录。',
   onlyJoins: (count) => zh`日志中节点共有 ${count} 次找到 Leader，但看不出它是不是新当选的。`,
-  longestOfServer: (server, count) => zh`${server} 的日志中共有 ${count} 个没有 Leader 的时段，这是其中最长的一个。`,
+  serverGapCount: (server, count) => zh`${server} 共有 ${count} 次不知道谁是 Leader。`,
+  longestCase: (text) => zh`最长的一次：${text}`,
   longest: (range, isOpen) => zh`没有已知 Leader 的最长时段持续 ${range}${isOpen ? '，直到日志结束' : ''}。`,
   briefLeader: (time, duration) => zh`该时段发现于 ${time}，其间曾短暂出现 Leader，共 ${duration}。`,
   widest: (time, most, isSeparate) =>
