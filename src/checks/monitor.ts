@@ -53,8 +53,10 @@ export interface WrongOperation {
   readonly result: Plain;
   /** It was reported as failed, but earlier results cannot be explained without it. */
   readonly refused: boolean;
-  /** The states that the object could have been in before this operation, at most `SHOWN`, without settled keys. */
+  /** The states that the object could have been in before this operation, without settled keys. */
   readonly states: readonly Plain[];
+  /** Set if `states` is cut, which only the check of the whole run does. */
+  readonly hasMoreStates?: true;
 }
 
 export interface Monitored {
@@ -86,7 +88,6 @@ export type WholeOrder = 'unknown' | readonly (readonly [op: OpId, called: numbe
  * outcomes need more.
  */
 export const MOST_WAYS = 2_000;
-const SHOWN = 12;
 
 /** Returns null if there is no spec, or if the starting disks do not determine the initial state. */
 export function initialMonitor(spec: Spec | null, { disks }: Pick<Scenario, 'disks'>): Monitored | null {
@@ -302,5 +303,5 @@ function without(early: Way['early'], op: OpId): Way['early'] {
 }
 
 function statesOf(ways: readonly Way[]): readonly Plain[] {
-  return [...new Map(ways.map(({ state }) => [canonical(state), state])).values()].slice(0, SHOWN);
+  return [...new Map(ways.map(({ state }) => [canonical(state), state])).values()];
 }

@@ -31,7 +31,18 @@ export function* checkRunInSlices(
   const callOf = (place: number): ClientEvent => events[operations[place]!.call]!;
   if (order !== null) return { verdict: true, order: order.map(callOf).map(({ op, seq }) => [op, seq]) };
   if (verdict !== false || firstBad === null) return { verdict: 'unknown' };
-  const { operation, states } = firstBad;
+  const { operation, states, hasMoreStates } = firstBad;
   const { op, seq, value: result } = events[operations[operation]!.return!]!;
-  return { verdict, wrong: { op, seq, command: callOf(operation).value, result, refused: false, states } };
+  return {
+    verdict,
+    wrong: {
+      op,
+      seq,
+      command: callOf(operation).value,
+      result,
+      refused: false,
+      states,
+      ...(hasMoreStates && { hasMoreStates }),
+    },
+  };
 }

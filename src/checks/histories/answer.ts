@@ -4,6 +4,7 @@
  * It withholds a pass that rests on no result or on unchecked reads of nil, and a verdict that contradicts the result in a
  * Porcupine page, unless the user has named the model.
  */
+import { firstItems } from '#base/cut-list.ts';
 import { DEFAULT_CONFIGURATIONS, type CheckOptions } from '#checks/linearizability/check.ts';
 import type { HistoryVerdict } from '#checks/linearizability/result.ts';
 import { TextError, type Sentence } from '#model/sentence.ts';
@@ -122,7 +123,10 @@ function reportPage({ pageResult }: History, withheld: HistoryVerdict | null): P
 
 function ignoredNotes(names: readonly string[], { resultField }: ReadEvents): readonly Sentence[] {
   const isValue = (name: string): boolean => fieldName(name) === 'value' || name === resultField;
-  const listed = names.filter((name) => !isValue(name)).slice(0, LISTED_FIELDS);
+  const listed = firstItems(
+    names.filter((name) => !isValue(name)),
+    LISTED_FIELDS,
+  );
   const value = names.find(isValue);
   return [
     ...(listed.length === 0 ? [] : [historyNote(({ read }) => read.ignoredFields(listed.map(printableText)))]),

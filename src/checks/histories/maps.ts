@@ -3,6 +3,7 @@
  * other.
  */
 import { guardMemory } from '#base/memory-guard.ts';
+import { firstItems } from '#base/cut-list.ts';
 import type { Plain } from '#model/protocol.ts';
 import { isMap, NEMESIS, READS, type EventType, type Fields, type HistoryEvent, type ReadEvents } from './event.ts';
 import { inOrder } from './event-order.ts';
@@ -107,7 +108,7 @@ const LISTED_FIELDS = 8;
 function otherFields(maps: readonly Fields[]): readonly string[] {
   const fields = new Set<string>();
   for (const map of maps) for (const field in map) if (!KNOWN_FIELDS.has(field)) fields.add(field);
-  return [...fields].slice(0, LISTED_FIELDS).map(printableText);
+  return [...fields];
 }
 
 /** If results are in a field with another name, every read would seem to return nil, which some models always accept. */
@@ -119,12 +120,11 @@ function requireValues(maps: readonly Fields[], events: readonly HistoryEvent[])
     maps.filter((_, place) => events[place]!.type === wanted && READS.has(events[place]!.f));
   const reads = readsOf('ok');
   if (reads.some(({ value = null }) => value !== null)) return;
-  const invoked = otherFields(readsOf('invoke'));
+  const invoked = new Set(otherFields(readsOf('invoke')));
   const lacksValue = reads.every(({ value }) => value === undefined);
-  const fields = otherFields(reads).filter(
-    (field) => RESULT_FIELD.test(field) || (lacksValue && !invoked.includes(field)),
-  );
-  if (fields.length > 0) throw historyError(null, (strings) => strings.resultElsewhere(fields));
+  const fields = otherFields(reads).filter((field) => RESULT_FIELD.test(field) || (lacksValue && !invoked.has(field)));
+  const listed = firstItems(fields, LISTED_FIELDS).map(printableText);
+  if (listed.length > 0) throw historyError(null, (strings) => strings.resultElsewhere(listed));
 }
 
 const TYPES: readonly unknown[] = ['invoke', 'ok', 'fail', 'info'] satisfies readonly EventType[];

@@ -1,4 +1,5 @@
 /** Reads Porcupine's inputs and outputs, whose fields each test names as it likes. Names that could change the verdict are never guessed. */
+import { firstItems } from '#base/cut-list.ts';
 import { stringOrJson } from '#base/value-text.ts';
 import { sameValue } from '#checks/linearizability/model.ts';
 import { PUT_ERRORS } from '#checks/linearizability/models/versioned.ts';
@@ -92,7 +93,7 @@ class Struct {
   }
 
   listed(): readonly string[] {
-    return Object.keys(this.fields).slice(0, LISTED_FIELDS).map(printableText);
+    return firstItems(Object.keys(this.fields), LISTED_FIELDS).map(printableText);
   }
 }
 
@@ -163,7 +164,7 @@ class FieldReader {
   }
 
   notes(): readonly Sentence[] {
-    const errors = [...this.otherPutErrors].slice(0, LISTED_FIELDS).map(printableText);
+    const errors = firstItems([...this.otherPutErrors], LISTED_FIELDS).map(printableText);
     return [
       ...[...this.assumed].map((name) => historyNote(({ read }) => read[name])),
       ...(errors.length === 0 ? [] : [historyNote(({ read }) => read.otherPutErrors(errors))]),

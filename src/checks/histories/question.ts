@@ -1,4 +1,5 @@
 /** The options of a check, and how those that name fields change the events. */
+import { firstItems } from '#base/cut-list.ts';
 import type { ReturnedValue } from '#checks/linearizability/models/update-results.ts';
 import { versionedKeyValue } from '#checks/linearizability/models/versioned.ts';
 import { CONSISTENCIES, INVARIANTS } from '#checks/linearizability/result.ts';
@@ -72,7 +73,9 @@ function findField(events: readonly HistoryEvent[], typed: string): string {
   const names = [...new Set(events.flatMap(({ extra = {} }) => Object.keys(extra)))];
   const found = names.find((name) => fieldName(name) === fieldName(typed));
   if (found === undefined)
-    throw historyError(null, (strings) => strings.noField(printableText(typed), names.slice(0, 8).map(printableText)));
+    throw historyError(null, (strings) =>
+      strings.noField(printableText(typed), firstItems(names, 8).map(printableText)),
+    );
   return found;
 }
 

@@ -132,10 +132,10 @@ function* searchFirstBad(
   budget: Budget,
 ): Generator<void, BadOperation | null> {
   const bad = yield* firstBad(parts, budget);
+  if (bad === null) return null;
+  const { return: end, ...before } = bad;
   // The dequeues of a drain share its return, and the drain itself comes last.
-  return bad === null
-    ? null
-    : { operation: operations.findLastIndex((one) => one.return === bad.return), states: bad.states };
+  return { operation: operations.findLastIndex((one) => one.return === end), ...before };
 }
 
 interface Searches {

@@ -2,15 +2,16 @@
  * Finds the first wrong operation of a non-linearizable history. It is the earliest return after which the truncated
  * history is not linearizable. Operations that return later count as pending.
  */
+import { canonical } from '#base/fingerprint.ts';
 import type { Plain } from '#model/protocol.ts';
 import type { Operation } from './pairing.ts';
 import { withoutReturn, searchWithin, type Budget, type Part, type Precision, type Work } from './part.ts';
+import type { BadOperation } from './result.ts';
+import { SHOWN_STATES } from './search.ts';
 
-export interface FirstBad {
+export interface FirstBad extends Pick<BadOperation, 'states' | 'hasMoreStates'> {
   /** The position of the operation's return. */
   readonly return: number;
-  /** At most 16 states. See `statesBefore`. */
-  readonly states: readonly Plain[];
 }
 
 /** At least one of `parts` must be known to be wrong. */
@@ -31,7 +32,20 @@ export function* firstBad(parts: readonly Part[], budget: Budget): Work<FirstBad
     first = bad;
     worst = part;
   }
-  return worst === null ? null : { return: first, states: yield* statesBefore(worst, first, budget) };
+  if (worst === null) return null;
+  const states = (yield* statesBefore(worst, first, budget)).toSorted(compareValues);
+  return {
+    return: first,
+    states: states.slice(0, SHOWN_STATES),
+    ...(states.length > SHOWN_STATES && { hasMoreStates: true }),
+  };
+}
+
+/** Numbers come first, by size. Other values follow in the order of their text. */
+function compareValues(a: Plain, b: Plain): number {
+  if (typeof a === 'number') return typeof b === 'number' ? a - b : -1;
+  if (typeof b === 'number') return 1;
+  return canonical(a) < canonical(b) ? -1 : 1;
 }
 
 /**

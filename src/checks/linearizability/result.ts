@@ -22,6 +22,8 @@ export interface BadOperation {
    * that need an operation of unknown outcome. Those of a large store may have only the keys that the operation uses.
    */
   readonly states: readonly Plain[];
+  /** Set if `states` is cut. */
+  readonly hasMoreStates?: true;
   /** Why it does not fit, if the model can say. */
   readonly why?: Sentence;
   /** Set if the history may already be wrong at an earlier operation. */

@@ -52,7 +52,7 @@ interface Unplaced {
 }
 
 /** The maximum number of states to show. */
-const SHOWN = 16;
+export const SHOWN_STATES = 16;
 /** This is more states than could fit in memory. */
 const STATES = 2 ** 27;
 /** The guided search goes back this many returns to look for another order before it uses an operation of unknown outcome. */
@@ -144,7 +144,7 @@ export class Search {
   /** Like `advance`, but continues until it has found all orders or more states than are shown. */
   exhaust(configurations: number): boolean | null {
     const until = this.steps + configurations;
-    while (this.frontier.size > 0 && this.possible.size < SHOWN) {
+    while (this.frontier.size > 0 && this.possible.size <= SHOWN_STATES) {
       if (this.steps >= until) return null;
       this.expand(this.frontier.pop());
     }
@@ -164,11 +164,11 @@ export class Search {
   }
 
   /**
-   * Up to 16 possible states after all returned operations and any of the pending ones. The list is complete after
-   * `exhaust`.
+   * The possible states after all returned operations and any of the pending ones. After `exhaust`, the list is
+   * complete unless it has more states than are shown.
    */
   states(): readonly Plain[] {
-    return [...this.possible.values()].slice(0, SHOWN);
+    return [...this.possible.values()];
   }
 
   /**

@@ -1,4 +1,5 @@
 /** The output of `check` for one history, as a JSON document and as text. */
+import { firstItems } from '#base/cut-list.ts';
 import type { Promised } from '#checks/histories/question.ts';
 import type { HistoryFormat } from '#checks/histories/read.ts';
 import type { BadOperation, HistoryVerdict } from '#checks/linearizability/result.ts';
@@ -36,7 +37,10 @@ export function report(name: string, found: Found): string {
   const { operations, milliseconds, format, model, unchecked, uncheckedReasons, porcupine } = document;
   const lines = [
     strings.about(format, model, operations, milliseconds),
-    ...(document.unusedFields ?? []).slice(0, LISTED_FIELDS).map(({ text }) => text),
+    ...firstItems(
+      (document.unusedFields ?? []).map(({ text }) => text),
+      LISTED_FIELDS,
+    ),
     ...violationLines(found),
     ...[porcupine?.text, porcupine?.disagreement].flatMap((line) => line ?? []),
     ...anomalyLines(document).map(cut),
@@ -69,7 +73,7 @@ function violationLines({ document: { firstBad: bad, explanation, keys }, firstB
   return [
     ...(bad === null ? [] : [strings.firstBad(bad.index, cut(bad.op), key, firstBad?.mayNotBeFirst !== true)]),
     ...(explanation === undefined ? [] : [explanation]),
-    ...(states.length === 0 ? [] : [strings.states(states.map(json))]),
+    ...(states.length === 0 ? [] : [strings.states(states.map(json), firstBad?.hasMoreStates === true)]),
     ...(keys === undefined
       ? []
       : [strings.failedKeys(cut(keys.failed.map(json).join(', ')), keys.failed.length, keys.total, keys.undecided)]),

@@ -47,7 +47,8 @@ export const checkEnglish = {
   assumed: (assumption: string) => `assumed: ${assumption}`,
   unchecked: (unchecked: number, operations: number) =>
     `not checked: ${unchecked} of ${quantity(operations, 'operation')}`,
-  states: (states: readonly string[]) => `possible states before it: ${states.join(' or ')}`,
+  states: (states: readonly string[], hasMore: boolean) =>
+    `possible states before it: ${states.join(' or ')}${hasMore ? ' or others' : ''}`,
   anomaly: (name: string, found: number) => `${name}${found === 1 ? '' : `, found ${found} times; first example`}:`,
   transaction: (name: string, event: number, line: number | null, text: string) =>
     `${name} is event ${event}${line === null ? '' : ` (line ${line})`}: ${text}`,

@@ -30,6 +30,8 @@ export interface WrongOperation {
   readonly refused: boolean;
   /** What it would have returned in each possible state. Empty if only its timing was wrong. */
   readonly instead: readonly Plain[];
+  /** Set if `instead` may lack some results. */
+  readonly mayHaveOthers?: true;
 }
 
 export interface Verdict {
@@ -78,12 +80,24 @@ function stateOf({ lost, whole }: Monitored): Verdict['state'] {
 
 type Found = NonNullable<NonNullable<Branch['monitors'][number]>['wrong']>;
 
-function described({ plugin, moments }: Branch, { op, seq, command, result, refused, states }: Found): WrongOperation {
+const LISTED_RESULTS = 12;
+
+function described({ plugin, moments }: Branch, found: Found): WrongOperation {
+  const { op, seq, command, result, refused, states, hasMoreStates = false } = found;
   const results = refused ? [] : states.map((state) => plugin.spec!.apply(state, command)[1]);
   const instead = [...new Map(results.map((one) => [canonical(one), one])).values()].filter(
     (one) => canonical(one) !== canonical(result),
   );
-  return { op, client: moments[seq]!.node!, command: plugin.commands.print(command), result, seq, refused, instead };
+  return {
+    op,
+    client: moments[seq]!.node!,
+    command: plugin.commands.print(command),
+    result,
+    seq,
+    refused,
+    instead: instead.slice(0, LISTED_RESULTS),
+    ...((hasMoreStates || instead.length > LISTED_RESULTS) && { mayHaveOthers: true }),
+  };
 }
 
 /** Returns the title and violation message for a consistency guarantee. */

@@ -1,4 +1,5 @@
 /** What the reader of tables read, assumed and left out, and why it refuses a table. */
+import { firstItems } from '#base/cut-list.ts';
 import { joinList, plural, quantity } from '#base/english.ts';
 import { defineStrings } from '#model/language.ts';
 import { sentence, TextError, type Sentence } from '#model/sentence.ts';
@@ -52,7 +53,7 @@ const en = {
   noLogColumn: (line: number, kind: StartKind) =>
     `The heading in line ${line} has no column for the entries. ${ADVICE[kind]}`,
   unreadColumns: (line: number, titles: readonly string[], kind: StartKind) =>
-    `The ${plural(titles.length, 'column')} ${joinList(titles.slice(0, 5).map(quote))} in line ${line} cannot be read. ${ADVICE[kind]}`,
+    `The ${plural(titles.length, 'column')} ${joinList(firstItems(titles.map(quote), 5))} in line ${line} cannot be read. ${ADVICE[kind]}`,
   unreadPart: (line: number, text: string, kind: StartKind) =>
     `${quote(text)} in line ${line} cannot be read. ${ADVICE[kind]}`,
   tooManyLines: (limit: number) => `The text has more than ${limit} lines. Write one line per server.`,

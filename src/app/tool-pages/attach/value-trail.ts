@@ -62,7 +62,12 @@ export function valueTrail(branch: Branch, { property, seq, params }: Verdict, l
     // A counter's total does not show which additions it includes.
     const missed = journeys.filter(({ packet, fate }) => packet.to === server && fate.kind !== 'arrived');
     const servers = (node: NodeId) => (branch.scenario.servers.includes(node) ? 0 : undefined);
-    const lines = [...listed(missed), ...crashes(servers, strings.crashed).slice(0, SHOWN)];
+    const crashed = crashes(servers, strings.crashed);
+    const lines = [
+      ...listed(missed),
+      ...crashed.slice(0, SHOWN),
+      ...(crashed.length > SHOWN ? [{ text: '…', seq: null }] : []),
+    ];
     return lines.length === 0 ? null : { title: strings.missed(server), lines };
   }
   const operations = items(branch.histories[seq]!.operations);

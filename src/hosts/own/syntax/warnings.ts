@@ -7,8 +7,6 @@ import { findNamespaces, maskText, positionAt } from './mask.ts';
 import { Origins } from './origins.ts';
 import { itemsOf, Scopes, type SyntaxNode } from './scopes.ts';
 
-const MAX_WARNINGS = 10;
-
 type Finding = readonly [offset: number, reason: string];
 
 const ASYNC = /(?<![\w$.])(?:await\s+[\w(]|async\s+(?!as\b|in\b|of\b)[\w(*<]|Promise\s*\.|new\s+Promise\b)/;
@@ -32,7 +30,6 @@ export function findWarnings(source: string, fields: readonly string[]): readonl
   return findings
     .filter(([offset, reason], i) => offset >= 0 && findings.findIndex((one) => one[1] === reason) === i)
     .toSorted(([a], [b]) => a - b)
-    .slice(0, MAX_WARNINGS)
     .map(([offset, reason]) => {
       const [line, column] = positionAt(source, offset);
       return { reason, line, column };

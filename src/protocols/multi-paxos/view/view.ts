@@ -2,6 +2,7 @@
  * How Multi-Paxos is shown: roles and promises beside a node, and nodes on the command line. The texts come
  * from a string table.
  */
+import { firstItems } from '#base/cut-list.ts';
 import { toObject } from '#base/key-table.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Field } from '#model/panels/panels.ts';
@@ -88,7 +89,7 @@ function memoryFields(state: ServerState, strings: ViewStrings): readonly Field[
     applied: String(applied),
     decided: beyond.join(' · '),
     proposals: open.join(' · '),
-    reported: reported.slice(0, SHOWN).join(' · '),
+    reported: firstItems(reported, SHOWN).join(' · '),
     queue: queue.map(valueText).join(', '),
     own: own.join(' · '),
     members: membersNow(state).join(', '),

@@ -1,4 +1,5 @@
 /** The words on the stage for a user's protocol. */
+import { firstItems } from '#base/cut-list.ts';
 import type { NodeId } from '#model/protocol.ts';
 import type { ShownValue } from '#model/stage-view.ts';
 import type { CommandLanguage } from '#model/spec.ts';
@@ -46,7 +47,10 @@ function firstVariables(strings: OwnStrings, fields: Fields): readonly ShownValu
         ? []
         : [`${name}: ${textOf(value)}`],
   );
-  return texts.slice(0, MAX_VALUES).map((text) => ({ text: truncate(text, MAX_LABEL_CHARS), state: 'plain' }));
+  return (texts.length > MAX_VALUES ? firstItems(texts, MAX_VALUES - 1) : texts).map((text) => ({
+    text: truncate(text, MAX_LABEL_CHARS),
+    state: 'plain',
+  }));
 }
 
 function successorOf({ env, display }: ServerState, { layout, controller }: Description): NodeId | null {

@@ -129,10 +129,15 @@ const messageView = messageViews<Message, ViewStrings>({
 /** The most rows that a table shows. */
 const MAX_ROWS = 20;
 
+/** A row that stands for the earlier items, if some are left out. */
+const earlier = (all: readonly unknown[]): readonly string[][] => (all.length > MAX_ROWS ? [['…', '']] : []);
+
 function tables(observed: Observed, world: Cluster, strings: ViewStrings): readonly Panel[] {
   const { backups, segments } = archiveIn(world);
   const files = [
+    ...earlier(backups),
     ...backups.slice(-MAX_ROWS).map((one) => [one.name, strings.backup(one, megabytesOf([one]))]),
+    ...earlier(segments),
     ...segments
       .slice(-MAX_ROWS)
       .map((one) => [strings.file(one), joinPhrases(one.records.map(({ change }) => strings.chart.change(change)))]),
@@ -142,7 +147,12 @@ function tables(observed: Observed, world: Cluster, strings: ViewStrings): reado
     cells: [{ text: printTarget(attempt.target), code: true }, describeAttempt(attempt, strings)],
   }));
   return [
-    tablePanel(strings, 'recoveries', ['target', 'result'], attempts),
+    tablePanel(
+      strings,
+      'recoveries',
+      ['target', 'result'],
+      [...earlier(observed.attempts).map((cells) => ({ node: null, cells })), ...attempts],
+    ),
     tablePanel(
       strings,
       'files',

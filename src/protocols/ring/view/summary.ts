@@ -1,4 +1,5 @@
 /** The two lines below the picture: where keys belong, and the fact that matters most at this event. */
+import { lastItems } from '#base/cut-list.ts';
 import { valueAt } from '#base/key-table.ts';
 import { joinSentences } from '#base/prose.ts';
 import type { NodeId } from '#model/protocol.ts';
@@ -103,7 +104,10 @@ function mergeText({ observed, focus }: RingContents, { op, command }: Operation
   const client = clientOf(op);
   const writes = acknowledgedVersions(observed, command.key).filter((one) => clientOf(one.op) === client);
   if (!isMerge || writes.length < 2 || writes.at(-1)!.op !== op) return undefined;
-  const values = writes.slice(-MOST_WRITES).map(({ value }) => value!);
+  const values = lastItems(
+    writes.map(({ value }) => value!),
+    MOST_WRITES,
+  );
   return says.wrote(client, values);
 }
 

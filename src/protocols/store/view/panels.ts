@@ -109,7 +109,8 @@ function locksPanel({ world, shards, strings }: Context): TablePanel {
     .map(({ key, holder, token, until, shard }) =>
       row(key, holder, String(token), strings.leaseLeft(leaseLeft(world, shard, until))),
     );
-  return tablePanel(strings, 'locks', ['key', 'holder', 'token', 'lease'], rows);
+  const more = leases.length > MOST_ROWS ? [row('…', '', '', '')] : [];
+  return tablePanel(strings, 'locks', ['key', 'holder', 'token', 'lease'], [...rows, ...more]);
 }
 
 function deduplicationPanel({ shards, strings }: Context): TablePanel {

@@ -1,4 +1,5 @@
 /** The panels of three-phase commit: recent transactions as lanes, which guarantees hold, and the tables. */
+import { lastItems } from '#base/cut-list.ts';
 import { toObject } from '#base/key-table.ts';
 import { joinPhrases, withLabel, withRemark } from '#base/prose.ts';
 import { items } from '#base/sequence.ts';
@@ -237,7 +238,7 @@ function sitesPanel({ nodes }: SiteWorld, strings: ViewStrings): TablePanel {
     const decided = endings.chunks
       .flat()
       .flatMap((ending) => (ending === null ? [] : [`${ending.tid} ${strings.outcomes[ending.outcome]}`]));
-    const last = joinPhrases(decided.slice(-SHOWN));
+    const last = joinPhrases(lastItems(decided, SHOWN));
     return [
       {
         node,

@@ -1,4 +1,5 @@
 /** The view of two-phase commit: which nodes coordinate, are in doubt or hold locks, and the message labels. */
+import { lastItems } from '#base/cut-list.ts';
 import { keyCount, toObject } from '#base/key-table.ts';
 import { joinPhrases, joinSentences } from '#base/prose.ts';
 import type { Language } from '#model/language.ts';
@@ -144,7 +145,10 @@ function diskFields(
   unforced: readonly LogRecord[],
   strings: ViewStrings,
 ): readonly Field[] {
-  const done = finished.slice(-SHOWN).map(([tid, finish]) => `${tid} ${strings.outcomes[finish]}`);
+  const done = lastItems(
+    finished.map(([tid, finish]) => `${tid} ${strings.outcomes[finish]}`),
+    SHOWN,
+  );
   return titled(strings.fields, 'disk', {
     log: recordsText(log, strings),
     unforced: recordsText(unforced, strings),
@@ -158,7 +162,10 @@ function memoryFields(state: ServerState, { fields, none, phases: names }: ViewS
   const phases = (all: { readonly [tid: string]: { readonly phase: keyof typeof names } }) =>
     Object.entries(all).map(([tid, { phase }]) => `${tid} ${names[phase]}`);
   const locks = Object.entries(state.locks).map(([key, { held }]) => `${key}: ${held.map(({ tid }) => tid).join(' ')}`);
-  const votes = state.acceptor.slice(-SHOWN).map(([tid, { accepted }]) => `${tid} ${Object.keys(accepted).join('+')}`);
+  const votes = lastItems(
+    state.acceptor.map(([tid, { accepted }]) => `${tid} ${Object.keys(accepted).join('+')}`),
+    SHOWN,
+  );
   return titled(fields, 'memory', {
     coordinating: joinPhrases(phases(state.coordinating)) || none,
     participating: joinPhrases(phases(state.participating)) || none,

@@ -46,6 +46,7 @@ export function Details({
                 <code>{valueText(state)}</code>
               </li>
             ))}
+            {wrong.hasMoreStates && <li>{strings.otherStates}</li>}
           </ul>
         </>
       )}

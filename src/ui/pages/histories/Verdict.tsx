@@ -1,4 +1,5 @@
 /** Shows the verdict, what it means, and which other guarantees can be checked. */
+import { firstItems } from '#base/cut-list.ts';
 import { useEffect, useState } from 'react';
 import {
   checkAgain,
@@ -66,7 +67,10 @@ export function Verdict({
       <Fact tone={tone}>
         {joinSentences([
           isEmpty ? strings.nothingToCheckText(coverage.unchecked < coverage.operations) : textOf(opened, strings),
-          ...unusedFields.slice(0, NAMED).map(({ text }) => strings.explanation(sentenceIn(text, language))),
+          ...firstItems(
+            unusedFields.map(({ text }) => strings.explanation(sentenceIn(text, language))),
+            NAMED,
+          ),
           ...(firstBad?.why === undefined ? [] : [strings.explanation(sentenceIn(firstBad.why, language))]),
           ...(keys === undefined
             ? []
@@ -157,7 +161,10 @@ function textOf(opened: OpenedHistory, strings: HistoryStrings): string {
     String(operation.process),
     operationText(operation, true),
     operation.return ?? operation.call,
-    firstBad.states.slice(0, NAMED).map(valueText),
+    [
+      ...firstBad.states.slice(0, NAMED).map(valueText),
+      ...(firstBad.states.length > NAMED ? [strings.otherStates] : []),
+    ],
     firstBad.mayNotBeFirst !== true,
   );
 }

@@ -1,4 +1,5 @@
 /** Names the typed plan's latest lines that had no effect, or else the first that probably does not do what its author meant. */
+import { lastItems } from '#base/cut-list.ts';
 import { useState } from 'react';
 import { planWarningStrings } from '#app/play/plan-warnings/strings/en.ts';
 import { idleLinesAt } from '#app/run/idle-lines.ts';
@@ -19,7 +20,12 @@ export function PlanNote() {
     const lines = original.isTyped ? idleLinesAt(branch, cursor) : [];
     // A client that is placed too early changes nothing, and the warning says what to write instead.
     const named = lines.filter(({ seq }) => doubt === undefined || branch.moments[seq]?.choice?.type !== 'client');
-    return joinSentences(named.slice(-NAMED_LINES).map(({ line, why }) => strings.idle(line, why)));
+    return joinSentences(
+      lastItems(
+        named.map(({ line, why }) => strings.idle(line, why)),
+        NAMED_LINES,
+      ),
+    );
   });
   const [dismissed, setDismissed] = useState<readonly (readonly [Scenario, string])[]>([]);
   const warning = [idle, doubt].find(

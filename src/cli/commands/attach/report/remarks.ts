@@ -17,7 +17,7 @@ const MISTAKES = ['not-a-message', 'not-a-reply', 'unknown-destination', 'too-lo
 
 const QUOTED_CHARACTERS = 200;
 
-const quote = (text: string) => text.slice(0, QUOTED_CHARACTERS);
+const quote = (text: string) => (text.length > QUOTED_CHARACTERS ? `${text.slice(0, QUOTED_CHARACTERS)}…` : text);
 
 export function remarksOn(branch: Branch, observed: Observed, isUndecided: boolean): readonly string[] {
   const { malformed, tally } = observed;

@@ -1,3 +1,4 @@
+import { firstItems } from '#base/cut-list.ts';
 import type { tableStrings } from '#app/share/strings/en-table.ts';
 import { translate } from '#model/translation.ts';
 import { list, zh } from '#translations/zh-Hans/zh-text.ts';
@@ -43,7 +44,7 @@ export const table = translate<typeof tableStrings>('start-table', {
   notARow: (line, text, kind) => zh`第 ${line} 行${quote(text)}不是“${EXAMPLES[kind]}”这样的行，请改正或删除。`,
   noLogColumn: (line, kind) => zh`第 ${line} 行的表头没有条目所在的列。${ADVICE[kind]}`,
   unreadColumns: (line, titles, kind) =>
-    zh`无法读取第 ${line} 行的${titles.slice(0, 5).map(quote).join('、')}列。${ADVICE[kind]}`,
+    zh`无法读取第 ${line} 行的${firstItems(titles.map(quote), 5).join('、')}列。${ADVICE[kind]}`,
   unreadPart: (line, text, kind) => zh`无法读取第 ${line} 行的${quote(text)}。${ADVICE[kind]}`,
   tooManyLines: (limit) => zh`文本超过了 ${limit} 行。请每个节点写一行。`,
   tooManyRows: (count, limit) => zh`文本有 ${count} 行，而集群最多只有 ${limit} 个节点。`,

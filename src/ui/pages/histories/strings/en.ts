@@ -269,6 +269,7 @@ export const en = {
   neverReturned: 'never returned: it may take effect at any later time, or never',
   failedOperation: (operation: string) => `${operation}, failed`,
   firstWrong: 'first wrong operation',
+  otherStates: 'others',
   statesBefore: 'Possible states just before it',
   place: (place: number) => `takes effect at position ${formatNumber(place)} in the order`,
   keys: 'Scroll to zoom, drag to pan, and Shift+scroll to move through time.',

@@ -4,10 +4,10 @@ import { resultText } from '#model/result.ts';
 import type { VerdictStrings } from '#ui/run/panels/strings/drawers.ts';
 
 export function wrongText(
-  { client, command, result, refused, instead }: WrongOperation,
+  { client, command, result, refused, instead, mayHaveOthers }: WrongOperation,
   strings: VerdictStrings,
 ): string {
   return refused
     ? strings.refused(client, command)
-    : strings.returned(client, command, resultText(result), instead.map(resultText));
+    : strings.returned(client, command, resultText(result), instead.map(resultText), mayHaveOthers === true);
 }

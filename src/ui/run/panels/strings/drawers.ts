@@ -29,8 +29,8 @@ const clients = {
       'no-specification': 'This protocol does not specify what clients should see.',
     },
     /** `instead` lists the results that it could have returned. */
-    returned: (client: NodeId, command: string, was: string, instead: readonly string[]) =>
-      `${client}’s ${command} returned ${result(was)}. ${instead.length === 0 ? 'No order of the operations explains that' : `In every order that explains the earlier operations, it returns ${instead.map(result).join(' or ')}`}.`,
+    returned: (client: NodeId, command: string, was: string, instead: readonly string[], mayHaveOthers: boolean) =>
+      `${client}’s ${command} returned ${result(was)}. ${instead.length === 0 ? 'No order of the operations explains that' : `In every order that explains the earlier operations, it returns ${instead.map(result).join(' or ')}${mayHaveOthers ? ', or perhaps another value' : ''}`}.`,
     refused: (client: NodeId, command: string) =>
       `${client}’s ${command} was reported as failed, but earlier results can only be explained if it took effect.`,
     promised:

@@ -231,6 +231,7 @@ export const table = translate<typeof historyStrings>('history', {
   neverReturned: '一直没有返回：可能在之后任何时刻生效，也可能永不生效',
   failedOperation: (operation) => `${operation}，失败`,
   firstWrong: '首个错误操作',
+  otherStates: '其他状态',
   statesBefore: '该操作之前可能的状态',
   place: (place) => zh`在生效顺序中排第 ${formatNumber(place)} 位`,
   keys: '滚轮缩放，拖动平移，Shift+滚轮沿时间轴移动。',

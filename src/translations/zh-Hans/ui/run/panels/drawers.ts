@@ -28,8 +28,8 @@ const clients = {
       checkpoint: '本次运行从压测的中途开始，所以这里没有更早的操作历史。',
       'no-specification': '此协议没有规定客户端应当看到什么结果。',
     },
-    returned: (client, command, was, instead) =>
-      zh`${client} 的 ${command} 返回了 ${result(was)}。${instead.length === 0 ? '任何操作顺序都无法解释这个结果' : zh`只要操作顺序与先前的结果相符，它就应该返回 ${joinList(instead.map(result), '或')}`}。`,
+    returned: (client, command, was, instead, mayHaveOthers) =>
+      zh`${client} 的 ${command} 返回了 ${result(was)}。${instead.length === 0 ? '任何操作顺序都无法解释这个结果' : zh`只要操作顺序与先前的结果相符，它就应该返回 ${joinList(instead.map(result), '或')}${mayHaveOthers ? '，也可能是其他值' : ''}`}。`,
     refused: (client, command) => zh`${client} 的 ${command} 返回了失败，但从先前的结果来看，它一定已经生效。`,
     promised: '本次运行保证线性一致性：每个操作都在调用与返回之间的某一瞬间生效。',
     promisedLess:
