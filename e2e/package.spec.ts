@@ -224,7 +224,7 @@ test('the installed package writes, type-checks and tests a user’s protocol', 
   const fuzzed = await lab('fuzz', 'mine.mts', '--seeds', '4', '--workers', '2', '--json');
   expect([fuzzed.code, fuzzed.err, JSON.parse(fuzzed.out).runs]).toEqual([0, '', 4]);
   const explored = await lab('explore', 'mine.mts', '--states', '300', '--workers', '2', '--json');
-  expect([explored.code, explored.err]).toEqual([0, '']);
+  expect([explored.code, explored.err, JSON.parse(explored.out).end]).toEqual([4, '', 'states']);
 });
 
 test('the library imports none of Node’s modules, so that it can be bundled for a browser', () => {

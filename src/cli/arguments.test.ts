@@ -75,7 +75,7 @@ test('names are case-insensitive, and spaces in a list are ignored', { tags: 'sl
   expect([loud!.code, loud!.out]).toEqual([0, quiet!.out]);
   expect((await call(`trace ${link} --format Mermaid`)).out).toMatch(/^sequenceDiagram\n/);
   expect((await call('place Ketama --nodes a --keys keys.txt')).code).toBe(0);
-  expect((await call('explore 2PC --order Depth --depth 3 --json')).code).toBe(0);
+  expect((await call('explore 2PC --order Depth --depth 3 --json')).code).toBe(4);
   expect((await call('help Plan')).out).toBe((await call('help plan')).out);
 });
 

@@ -1,6 +1,6 @@
 /** Converts the values of flags and positional arguments, and rejects bad ones. */
 import { matchName, matchSettingName } from '#base/names.ts';
-import { readText } from '#library/input.ts';
+import { knownRules, readText } from '#library/input.ts';
 import { nearestValue, splitAssignment, unquote } from '#model/setting-value.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Millis, Setting } from '#model/protocol.ts';
@@ -45,10 +45,12 @@ export function splitList(text: string): readonly string[] {
   return text.split(',').map((item) => item.trim());
 }
 
-/** The rules named by --off, which is repeatable and takes comma-separated lists. */
-export function rulesIn({ rules }: ProtocolPlugin, off: readonly string[] = []): readonly string[] {
-  const known = rules.map(({ id }) => id);
-  return off.flatMap(splitList).map((name) => matchName(name, known));
+/** The rules named by --off or --on, which are repeatable and take comma-separated lists. Throws BadInput for an unknown one. */
+export function rulesIn(plugin: ProtocolPlugin, lists: readonly string[] = []): readonly string[] {
+  const known = plugin.rules.map(({ id }) => id);
+  const rules = lists.flatMap(splitList).map((name) => matchName(name, known));
+  knownRules(plugin, rules);
+  return rules;
 }
 
 /** The start of a statement that changes an option of a database, which users paste along with the option. */

@@ -12,7 +12,7 @@ import { pluginFor, type ProtocolPlugin } from '#model/plugin.ts';
 import type { Plain } from '#model/protocol.ts';
 import type { Scenario, Trace } from '#model/trace.ts';
 import { abbreviateJson, abbreviateText } from './abbreviate.ts';
-import { EXIT, firstRunOf, writeJson, type Context } from './command.ts';
+import { exitCodeFor, firstRunOf, writeJson, type Checked, type Context } from './command.ts';
 import type { Headline } from './conclusion.ts';
 import type { RunDocument } from './documents.ts';
 import { namesIn, stateCounts, unguaranteedLines, unmetPremiseLines } from './state-lines.ts';
@@ -28,28 +28,35 @@ interface Output {
   readonly remarks?: readonly SavedRemark[] | undefined;
 }
 
-export interface Report {
+export interface Report extends Checked {
   readonly document: RunDocument;
   /** It lacks the link. Null with `--json`. */
   readonly text: string | null;
-  readonly hasFailed: boolean;
+}
+
+export function checkedIn(record: RunRecord): Checked {
+  const { violated, limit } = record.verdicts();
+  return { hasFailed: violated.length > 0, isUndecided: limit !== null };
 }
 
 /** Prints the results of one run, or of all runs of a handout, and returns the exit code. `link` opens them all. */
 export function printReports(context: Context, reports: readonly Report[], link: string, title = ''): number {
   const [first, ...next] = reports.map(({ document }) => document);
   const failed = reports.flatMap(({ hasFailed }, index) => (hasFailed ? [index + 1] : []));
+  const undecided = reports.flatMap(({ hasFailed, isUndecided }, index) =>
+    isUndecided && !hasFailed ? [index + 1] : [],
+  );
   const { quote, run, checked } = cli.handout;
   if (reports[0]!.text === null)
     writeJson(context, { ...(title !== '' && { title }), ...first, ...(next.length > 0 && { next }), link });
   else {
     const heading = title === '' ? '' : `${headed('title', quote(title))}\n`;
     const sections = reports.map(({ text }, index) => `\n${run(index + 1, reports.length)}\n${text}`);
-    const total = `\n${headed('runs', checked(reports.length, failed))}\n`;
+    const total = `\n${headed('runs', checked(reports.length, failed, undecided))}\n`;
     const body = next.length === 0 ? heading + reports[0]!.text : (heading + sections.join('') + total).trimStart();
     context.write(`${body}${headed('link', link)}\n`);
   }
-  return failed.length > 0 ? EXIT.broken : EXIT.ok;
+  return exitCodeFor(reports);
 }
 
 export function createReport(
@@ -59,7 +66,7 @@ export function createReport(
   { link, headline, earlyEnd, story, remarks = [] }: Output,
 ): Report {
   const { scenario } = trace;
-  const { violated, linearizable, undecided, lostWrites, states } = record.verdicts();
+  const { violated, linearizable, undecided, lostWrites, states, limit } = record.verdicts();
   const { now, leaders, committed, ...report } = record.report();
   const off = rulesOff({ plugin, scenario }, LANGUAGE, { violated });
   const document: RunDocument = {
@@ -76,6 +83,7 @@ export function createReport(
     lostWrites,
     withoutEffect: record.withoutEffect,
     ...(off.length > 0 && { rulesOff: off }),
+    ...(limit !== null && { limit }),
     ...messageLimitOf(record),
     ...(earlyEnd !== null && { earlyEnd }),
     ...story,
@@ -85,7 +93,7 @@ export function createReport(
   const preface = off.length === 0 ? '' : `${describeRulesOff(off, LANGUAGE)}\n\n`;
   const told = story === null ? '' : `${preface}${transcriptOf(story, LANGUAGE)}\n`;
   const text = headline && told + summary(plugin, trace, document, record, headline) + remarks.map(remarkLine).join('');
-  return { document, text, hasFailed: violated.length > 0 };
+  return { document, text, ...checkedIn(record) };
 }
 
 function remarkLine(remark: SavedRemark): string {
@@ -126,6 +134,7 @@ function summary(
     strings.title(name, scenario.servers.length, scenario.clients.length, scenario.seed, events, now),
     headed('result', headline.text),
     ...(headline.soFar === null ? [] : [headed('soFar', headline.soFar)]),
+    ...(document.limit === undefined ? [] : [headed('limit', strings.limits[document.limit](now))]),
     ...(document.earlyEnd === undefined ? [] : [headed('warning', document.earlyEnd)]),
     ...(document.rulesOff === undefined ? [] : [describeRulesOff(document.rulesOff, LANGUAGE)]),
     ...(cluster === undefined ? [] : [headed('cluster', cluster)]),

@@ -17,6 +17,8 @@ export interface RunDocument
   readonly events: number;
   /** Absent if the run has all the rules. */
   readonly rulesOff?: readonly RuleOff[];
+  /** Present if a limit leaves the run without a verdict: on its events, or on the check of its clients' guarantee. */
+  readonly limit?: 'events' | 'history';
   /** Present if the lab's limit on messages in flight dropped any. `at` is the time of the first. */
   readonly messageLimit?: { readonly at: number; readonly text: string };
   /** Present if the default end of the run comes before its answer. */
@@ -146,7 +148,7 @@ export interface MoveDocument
 
 export type Points = readonly (readonly [position: string, node: string])[] | null;
 
-export interface PlaceDocument extends PlaceResult {
+export interface PlaceDocument extends Omit<PlaceResult, 'warnings'> {
   /**
    * With --points: the ring positions, table slots or lower bounds of ranges, or null if the scheme has none. Positions
    * are strings because a JSON number cannot hold 64 bits.

@@ -126,7 +126,7 @@ describe('replay', () => {
     const { code, out, err } = await lab(['replay', 'in.lab.json'], form);
     expect({ code, err }).toEqual({ code: 1, err: expect.stringContaining(warning) });
     expect(out).toContain('2 checked; failed: run 2');
-    const warnings = expect.arrayContaining(['A further run has failed; see next[0].']);
+    const warnings = expect.arrayContaining(['A further run has not passed; see next[0].']);
     expect(await replay(JSON.stringify(form))).toMatchObject({ ok: false, next: [{ ok: false }], warnings });
   });
 

@@ -1,12 +1,13 @@
-/** Warns of flags that are accepted but have no effect. `docs/contributing/add-a-command.md` explains how commands use this. */
-import { cli } from './strings/strings.ts';
+/** Warns of flags and arguments that are accepted but have no effect. `docs/contributing/add-a-command.md` explains how commands use this. */
+import { describeIgnored, type IgnoreRule, type Spelling } from '#library/ignored-options.ts';
+
+export type { IgnoreRule };
 
 interface Output {
   warn(line: string): void;
 }
 
-/** Flags, whether this call ignores them, and what the user should type instead. */
-export type IgnoreRule<Flags> = readonly [names: readonly (keyof Flags & string)[], isIgnored: boolean, advice: string];
+export const AS_FLAGS: Spelling = { option: (name) => `--${name}`, setting: (key) => `--set ${key}` };
 
 /** Each flag gets the advice of the first rule that applies to it. */
 export function warnOfIgnoredFlags<Flags extends object>(
@@ -14,24 +15,19 @@ export function warnOfIgnoredFlags<Flags extends object>(
   flags: Flags,
   rules: readonly IgnoreRule<NoInfer<Flags>>[],
 ): void {
-  const reported = new Set<string>();
-  for (const [names, isIgnored, advice] of rules) {
-    const given = isIgnored ? names.filter((name) => flags[name] !== undefined && !reported.has(name)) : [];
-    for (const name of given) reported.add(name);
-    if (given.length > 0) output.warn(cli.ignored.noEffect(given, advice));
-  }
+  for (const warning of describeIgnored(flags, rules, AS_FLAGS)) output.warn(warning);
 }
 
-/** Returns a view of the flags, and the set of those that have not been read through it yet. */
-export function watchFlags<Flags extends object>(
-  given: Flags,
-): { readonly flags: Flags; readonly unread: ReadonlySet<string> } {
+/** Returns a view of the flags or of a list of arguments, and the keys that have not been read through it yet. */
+export function watchReads<Given extends object>(
+  given: Given,
+): { readonly view: Given; readonly unread: ReadonlySet<string> } {
   const unread = new Set(Object.keys(given));
-  const flags = new Proxy(given, {
+  const view = new Proxy(given, {
     get(target, name) {
       unread.delete(String(name));
       return Reflect.get(target, name);
     },
   });
-  return { flags, unread };
+  return { view, unread };
 }

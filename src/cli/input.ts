@@ -1,4 +1,6 @@
 /** Reads links and files that are given as arguments, and rejects bad ones with a one-line message. */
+import { secondRunInFile } from '#app/play/compare/pair-file.ts';
+import { secondRunIn, type SecondRun } from '#app/play/compare/pair-link.ts';
 import { protocolOfTable } from '#app/play/start/table/protocol.ts';
 import { fileKindOf, isConfigFile } from '#app/site/files/files.ts';
 import { decodeLink } from '#app/share/codec.ts';
@@ -7,6 +9,7 @@ import { handoutIn } from '#app/share/handout-file.ts';
 import { handoutInLink } from '#app/share/handout-link.ts';
 import type { HandoutProblem, ListedHandout } from '#app/share/handout.ts';
 import { splitRemarks, type PlanWithRemarks } from '#app/share/plan-remarks.ts';
+import { hasSeveralLinks } from '#app/share/several-links.ts';
 import type { Opened } from '#app/share/shared.ts';
 import { shareStrings } from '#app/share/strings/strings.ts';
 import { splitLines } from '#base/lines.ts';
@@ -71,6 +74,8 @@ export type Whole = Extract<Opened, { readonly plugin: object }> & {
   readonly names?: readonly string[];
   /** Set if the link or file has a title, remarks or further runs. */
   readonly handout?: ListedHandout | HandoutProblem | undefined;
+  /** Run B, if the link or file holds a comparison. */
+  readonly second?: SecondRun | undefined;
 };
 
 /** Opens a link or file for a command that uses only one run. Throws BadInput if it cannot be loaded. */
@@ -81,6 +86,8 @@ export async function openScenario(context: Context, word: string): Promise<Whol
 }
 
 export function warnOfOtherRuns(context: Context, input: Whole | undefined): void {
+  if (hasSeveralLinks(input?.link ?? '')) context.warn(cli.handout.onlyFirstLink);
+  if (input?.second !== undefined) context.warn(cli.handout.onlyRunA);
   const handout = input?.handout;
   if (handout === undefined) return;
   if ('problem' in handout) context.warn(cli.handout.onlyOwnRun(handout.problem[LANGUAGE]));
@@ -102,7 +109,7 @@ async function readScenario(context: Context, word: string, protocol: string | u
   const builtIn = await presetAt(context, word);
   if (builtIn !== undefined) {
     const { plugin, preset } = builtIn;
-    const shared = playScenario(plugin, preset.scenario, preset.until);
+    const { shared } = playScenario(plugin, preset.scenario, preset.until);
     return { plugin, shared: { ...shared, position: 0 }, loadError: null };
   }
   if (isLink(word) && /^#\/[^=]*$/.test(repairLink(word))) throw refused(word, cli.wrong.pageAddress);
@@ -120,13 +127,26 @@ async function readScenario(context: Context, word: string, protocol: string | u
       ...requireLoaded(word, await readFile(plugins, text)),
       file: text,
       handout: (await handoutIn(text)) ?? undefined,
+      second: secondRunInFile(text) ?? undefined,
     };
   }
   const whole = requireLoaded(word, await decodeLink(plugins, text ?? word));
   warnOfUnreadParts(context, text ?? word, whole);
   const about = noteInWebPage(text ?? '');
   const shared = { ...whole.shared, ...(about !== '' && { about }) };
-  return { ...whole, shared, link: text ?? word, handout: (await handoutInLink(text ?? word)) ?? undefined };
+  const link = text ?? word;
+  return {
+    ...whole,
+    shared,
+    link,
+    handout: (await handoutInLink(link)) ?? undefined,
+    second: secondRunIn(link) ?? undefined,
+  };
+}
+
+/** Opens run B of a comparison. Throws BadInput. */
+export async function openSecondRun(context: Context, second: SecondRun): Promise<Whole> {
+  return requireLoaded(cli.handout.runB, await second.open(sourcesOfRuns(context)));
 }
 
 /** A wrapped link is easier to give in a file or on standard input than as an argument. */

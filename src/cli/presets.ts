@@ -11,7 +11,7 @@ import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Millis } from '#model/protocol.ts';
 import { presetNamed, presetUnderName, type ScenarioPreset } from '#model/scenario-preset.ts';
 import type { Scenario, Scripted } from '#model/trace.ts';
-import { LIMITS } from '#model/world.ts';
+import { LIMITS, type World } from '#model/world.ts';
 import { BadInput, pluginOf, type Context } from './command.ts';
 import { isMissing } from './file-text.ts';
 import { cli, LANGUAGE } from './strings/strings.ts';
@@ -52,17 +52,18 @@ export async function presetAt(context: Context, word: string): Promise<FoundPre
   return findPreset(plugins, address.scenario) ?? refuseScenario(plugins, address.scenario);
 }
 
-/** The run opens at its end. */
+/** The run opens at its end, which is `world`. */
 export function playScenario(
   { protocol }: ProtocolPlugin,
   scenario: Scenario,
   until: Millis,
   events: number = LIMITS.moments,
   actions: readonly Scripted[] = [],
-): Shared {
+): { readonly shared: Shared; readonly world: World } {
   const script = actions.filter(([seq, at]) => seq < events && at <= until);
   const scheduler = scriptScheduler(script, clockSchedulerUntil(scenario, until));
-  let length = 0;
-  for (const { world } of play(protocol, scenario, scheduler, events)) length = world.seq;
-  return { trace: { version: 1, scenario, script, length }, position: length, checksum: null };
+  let world!: World;
+  for (const moment of play(protocol, scenario, scheduler, events)) world = moment.world;
+  const length = world.seq;
+  return { shared: { trace: { version: 1, scenario, script, length }, position: length, checksum: null }, world };
 }

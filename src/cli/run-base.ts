@@ -75,6 +75,7 @@ async function baseNamed(context: Context, name: string, protocol?: string): Pro
 
 async function baseInFile(context: Context, name: string, plugin: ProtocolPlugin | undefined): Promise<Base> {
   const opened = await openInput(context, name, plugin);
+  if (opened.shared.measure !== undefined) context.warn(cli.ignored.loadTest);
   const recording = recordingIn(opened);
   if (recording === undefined) warnOfOldFormat(context, opened);
   return {

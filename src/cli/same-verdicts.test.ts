@@ -44,7 +44,10 @@ function statesAtEnd(branch: Branch): States {
 }
 
 /** Runs the case in all five ways, checks that they agree, and returns the states and whether a node threw. */
-async function agreedStates(plugin: ProtocolPlugin, options: Case): Promise<{ states: States; hasThrown: boolean }> {
+async function agreedStates(
+  plugin: ProtocolPlugin,
+  options: Case,
+): Promise<{ states: States; hasThrown: boolean; code: number }> {
   const { name } = plugin.protocol;
   const sources = [{ name, load: () => Promise.resolve(plugin) }];
   const library = playRun(plugin, { ...options, events: MAX_EVENTS });
@@ -73,11 +76,11 @@ async function agreedStates(plugin: ProtocolPlugin, options: Case): Promise<{ st
   expect((JSON.parse(replay.out) as PropertyStates).properties, 'replay').toEqual(states);
   expect(library.properties, 'run()').toEqual(states);
   expect(replayRun(saved).properties, 'replay()').toEqual(states);
-  const code = Object.values(states).includes('violated') ? 1 : 0;
+  const code = Object.values(states).includes('violated') ? 1 : library.reason === 'limit' ? 4 : 0;
   const trace = await commandLine(['trace', link], { plugins: sources });
-  expect([run.code, replay.code, trace.code, Number(!library.ok)], 'the exit codes').toEqual([code, code, code, code]);
+  expect([run.code, replay.code, trace.code, library.ok], 'the exit codes').toEqual([code, code, code, code === 0]);
   const hasThrown = played.moments.some(({ world }) => Object.values(world.nodes).some(({ error }) => error !== null));
-  return { states, hasThrown };
+  return { states, hasThrown, code };
 }
 
 /** The property that a random test with this plan reports as violated. */
@@ -212,8 +215,8 @@ describe('sequential consistency', { tags: 'slow' }, () => {
       (_, index) => `${stale.until + 25 * index}ms request c${1 + (index % 2)} get y`,
     );
     const plan = [printPlan(stale.scenario.plan), ...reads].join('\n');
-    const { states } = await agreedStates(zab, { scenario: 'stale-read', plan, until: stale.until + 5_200 });
-    expect(states).toMatchObject({ 'sequential-consistency': 'not-checked' });
+    const { states, code } = await agreedStates(zab, { scenario: 'stale-read', plan, until: stale.until + 5_200 });
+    expect([states['sequential-consistency'], code]).toEqual(['not-checked', 4]);
   });
 
   test('is violated by a wrong read after more than 200 operations', async () => {

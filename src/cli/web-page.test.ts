@@ -11,7 +11,7 @@ import { linkTo } from '#testing/app/run-links.ts';
 import { textOf } from '#testing/saved-runs/saved.ts';
 import type { Context } from './command.ts';
 import { openInputHandout } from './handout.ts';
-import { openInput } from './input.ts';
+import { openInput, openSecondRun } from './input.ts';
 import { composePage, pageOfInput } from './web-page.ts';
 
 const TEMPLATE =
@@ -21,7 +21,12 @@ const TEMPLATE =
 async function savePage(text: string, note?: string, opensAtResult = false) {
   const context = { plugins, read: () => text, warn: () => undefined } as unknown as Context;
   const input = await openInput(context, 'input.txt');
-  const page = await pageOfInput(context, input, '#unused', await openInputHandout(context, input, {}));
+  const page = pageOfInput(
+    input,
+    input.second ? await openSecondRun(context, input.second) : null,
+    '#unused',
+    await openInputHandout(context, input, {}),
+  );
   const content = await composePage(context, { ...page, opensAtResult }, note);
   const html = writeWebPage(TEMPLATE, content);
   const listed = await handoutInLink(html);

@@ -3,10 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { replayToBranch, tellBranch } from '#app/narration/rounds/tell-run.ts';
-import { secondRunInFile } from '#app/play/compare/pair-file.ts';
-import { joinPair, secondRunIn } from '#app/play/compare/pair-link.ts';
 import { isAttached } from '#app/run/branch.ts';
-import { encodeLink } from '#app/share/codec.ts';
 import { isNoteAt, linkToHandout, withHandout } from '#app/share/handout-link.ts';
 import { findExcess, noteAsRemark, type SavedHandout } from '#app/share/handout.ts';
 import { repairLink } from '#app/share/link-repair.ts';
@@ -19,7 +16,7 @@ import { parsePublicUrl } from '#setup/public-url.mjs';
 import { BadInput, type Context } from './command.ts';
 import type { FlagValues } from './flags.ts';
 import type { PAGE_FLAGS } from './web-page-flags.ts';
-import { requireLoaded, sourcesOfRuns, type Whole } from './input.ts';
+import { sourcesOfRuns, type Whole } from './input.ts';
 import { saveOutput } from './outputs.ts';
 import { SITE_FOLDER } from './site.ts';
 import { cli, LANGUAGE } from './strings/strings.ts';
@@ -35,25 +32,15 @@ interface PageOfRun {
   readonly opensAtResult?: boolean;
 }
 
-/** `link` has only the replayed run. The input may also have a guide's position, a question, drawers or a second run. */
-export async function pageOfInput(
-  context: Context,
-  opened: Whole,
-  link: string,
-  handout: SavedHandout | null,
-): Promise<PageOfRun> {
+/** `link` has only the replayed runs. The input may also have a guide's position, a question or drawers. */
+export function pageOfInput(opened: Whole, runB: Whole | null, link: string, handout: SavedHandout | null): PageOfRun {
   const { about, position } = opened.shared;
   const own = opened.link === undefined ? undefined : repairLink(opened.link);
   if (own !== undefined && handout !== null && isNoteAt(handout, position)) {
     const note = handout.runs[0]!.remarks[0]!.text;
     return { fragment: own.replace(/&r=[^&]*/, ''), runs: [opened], about: note, handout: null };
   }
-  const second = own === undefined ? secondRunInFile(opened.file ?? '{}') : secondRunIn(own);
-  if (second === null) return { fragment: own ?? link, runs: [opened], about, handout };
-  const b = requireLoaded('comparison.b', await second.open(sourcesOfRuns(context)));
-  const fragment =
-    own ?? joinPair(link, (await encodeLink(b.plugin, b.shared)).fragment, second.time, second.locked).fragment;
-  return { fragment, runs: [opened, b], about, handout };
+  return { fragment: own ?? link, runs: runB === null ? [opened] : [opened, runB], about, handout };
 }
 
 export async function saveWebPage(

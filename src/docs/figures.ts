@@ -13,7 +13,10 @@ const WIDTH_PX = 800;
 /** The file has one element per line, so that its changes can be reviewed. */
 export async function drawFirstStory(plugin: ProtocolPlugin): Promise<string> {
   const { scenario, until } = openingScenario(plugin);
-  const source = await loadSource(replayToBranch(plugin, playScenario(plugin, scenario, until).trace), FIXED_LANGUAGE);
+  const source = await loadSource(
+    replayToBranch(plugin, playScenario(plugin, scenario, until).shared.trace),
+    FIXED_LANGUAGE,
+  );
   const svg = await printSvg(source, { first: 1, last: source.rounds.length }, WIDTH_PX);
   return `${svg.replaceAll('><', '>\n<')}\n`;
 }

@@ -62,7 +62,7 @@ const RUNS = [
   ],
   ['operations in one transaction', number(MAX_PER_TRANSACTION), 'refused'],
   ['effects in one step of a node', number(LIMITS.effects), 'the node crashes with an error'],
-  ['events in a run', number(LIMITS.moments), 'the run ends'],
+  ['events in a run', number(LIMITS.moments), 'the run ends, and a command exits with 4'],
   ['siblings that a new plan gives one key of the hash ring', number(MAX_VALUES_PER_KEY), 'refused'],
   ['different elements that a new plan uses in one multi-primary set', number(MAX_VALUES_PER_KEY), 'refused'],
 ];

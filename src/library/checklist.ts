@@ -6,7 +6,7 @@ import type { ProtocolPlugin } from '#model/plugin.ts';
 import { BadInput } from './bad-input.ts';
 import { LANGUAGE, strings } from './input.ts';
 import type { ChecklistItem, ChecklistOptions, ChecklistResult } from './measure-types.ts';
-import { measureSetup, setupFor, type MeasuredRun, type MeasuredSetup } from './measure.ts';
+import { measureSetup, setupFor, withIgnoredOptions, type MeasuredRun, type MeasuredSetup } from './measure.ts';
 import { storeResult } from './store.ts';
 
 function itemsOf({ measurable, protocol }: ProtocolPlugin, { scenario }: MeasuredSetup): readonly Item[] {
@@ -43,11 +43,13 @@ export function checklistResult<Result>(
     };
   });
   const isViolated = runs.some(({ report }) => report.properties.some(({ state }) => state === 'violated'));
-  return { passed: !isViolated && items.every(({ state }) => state !== 'failed'), items, run: resultOf(runs[0]!) };
+  const passed = !isViolated && runs[0]!.report.stopped === null && items.every(({ state }) => state !== 'failed');
+  return { passed, items, run: resultOf(runs[0]!) };
 }
 
 export function runChecklist(plugin: ProtocolPlugin, options: ChecklistOptions): ChecklistResult {
   const setups = checklistSetups(plugin, setupFor(plugin, options));
   const runs = setups.map((setup) => ({ setup, report: measureSetup(plugin, setup) }));
-  return checklistResult(plugin, runs, (run) => storeResult(plugin, run));
+  const result = checklistResult(plugin, runs, (run) => storeResult(plugin, run));
+  return { ...result, run: withIgnoredOptions(result.run, plugin, setups[0]!, options) };
 }

@@ -2,44 +2,89 @@
 import { pluginSettings } from '#app/share/scenario.ts';
 import type { LoadError } from '#app/share/strings/load-error.ts';
 import type { Proof } from '#checks/explore/plugin/trace.ts';
-import { NO_BOUNDS } from '#checks/explore/search.ts';
+import { NO_BOUNDS, type Bounds as SearchLimits } from '#checks/explore/search.ts';
 import { searchResults, unguaranteedIn } from '#checks/search-states.ts';
 import { explorerInPlace } from '#hosts/explore/in-place.ts';
 import { Exploration, type ExploreResult } from '#hosts/explore/pool.ts';
 import { openSubject } from '#hosts/explore/subject.ts';
+import { shortName } from '#model/own-name.ts';
 import { isOwnPlugin } from '#model/own-tests.ts';
 import { pluginForSearch, type ProtocolPlugin } from '#model/plugin.ts';
 import { DEFAULT_VARIANT, startingBounds, type Bounds, type Setup } from '#model/search-config.ts';
 import { inProductUnits } from '#model/typed-settings.ts';
 import { BadInput } from './bad-input.ts';
+import { describeIgnored, describeInexactInput, IN_LIBRARY, type IgnoreRule } from './ignored-options.ts';
 import { throwFirstLoadError, knownRules, LANGUAGE, readText, strings } from './input.ts';
-import { stepsOf, violationOf, withFormat } from './result.ts';
-import { statesOf, withDetail } from './states.ts';
+import { stepsOf, violationOf, withFormat, withWarnings } from './result.ts';
+import { statesOf, withDetail, withLimit } from './states.ts';
 import type { ExploreOptions, PropertyStates, Result } from './types.ts';
 
-const STATES = 300_000;
-/** Enough for every variant of the built-in protocols to finish. */
-const VARIANT_STATES = 1_200_000;
+/** The default memory limit for all state tables. It is below Node's own default limit. */
+const DEFAULT_MEMORY_MB = 1_500;
 /** A multiple of the budget that `verify` gives to each of its searches. */
 const EFFORT = 10;
 
+/** Where a search stops, for both the library and the command line. */
+export function searchLimits({ states, memory }: Pick<ExploreOptions, 'states' | 'memory'>): SearchLimits {
+  return { ...NO_BOUNDS, states: states ?? NO_BOUNDS.states, bytes: (memory ?? DEFAULT_MEMORY_MB) * 1e6 };
+}
+
+/** The sentence about the limit at which a search has stopped, or null if it ended in another way. */
+export function describeLimit(end: ExploreResult['end']): string | null {
+  return end === 'states' || end === 'depth' || end === 'bytes' ? strings.limits.search(end) : null;
+}
+
 export async function exploreProtocol(plugin: ProtocolPlugin, options: ExploreOptions): Promise<Result> {
   const variant = variantOf(options);
-  const failing = Object.keys(options).length === 0 ? await findFailingSetup(plugin) : undefined;
+  const failing = Object.values(options).every((value) => value === undefined)
+    ? await findFailingSetup(plugin)
+    : undefined;
   const subject = {
     type: 'plugin',
     setup: failing ?? setupOf(plugin, { ...options, variant }),
     symmetric: true,
   } as const;
-  const isVariant = !isOwnPlugin(plugin) && variant !== undefined;
-  const bounds = { ...NO_BOUNDS, states: options.states ?? (isVariant ? VARIANT_STATES : STATES) };
   const found = await new Exploration(
-    { subject, order: 'breadth', bounds, all: false, seed: 1, workers: 1 },
+    { subject, order: 'breadth', bounds: searchLimits(options), all: false, seed: 1, workers: 1 },
     () => {},
     () => explorerInPlace((wanted) => openSubject(wanted, async () => plugin)),
   ).result;
   if (found.end === 'failed') throw new Error(found.error ?? '');
-  return resultOf(pluginForSearch(plugin), subject.setup, found);
+  const searched = pluginForSearch(plugin);
+  const result = resultOf(searched, subject.setup, found);
+  return withWarnings(result, warningsOf(searched, options, subject.setup));
+}
+
+/** The options that this protocol's search cannot use. */
+export function ignoredByProtocol(
+  plugin: ProtocolPlugin,
+  options: ExploreOptions,
+  spelling = IN_LIBRARY,
+): readonly IgnoreRule<Pick<ExploreOptions, 'terms' | 'servers' | 'clients' | 'requests'>>[] {
+  const countNodes = (kind: 'servers' | 'clients', wanted: number | undefined): number =>
+    setupOf(plugin, { ...options, [kind]: wanted }).scenario[kind].length;
+  // Some protocols add nodes of their own, so a different count alone does not show that the option is ignored.
+  const isFixed = (kind: 'servers' | 'clients'): boolean =>
+    options[kind] !== undefined &&
+    countNodes(kind, options[kind]) !== options[kind] &&
+    countNodes(kind, options[kind]) === countNodes(kind, undefined) &&
+    options[kind] !== plugin.search.usual(options.off ?? [], options.variant)[kind];
+  const { noTerms, fixedNodes, noClients } = strings.ignored;
+  return [
+    // If `epochOf` takes no state, the epoch never changes.
+    [['terms'], plugin.search.epochOf.length === 0 && options.terms !== 0, noTerms(spelling.option('timeouts'))],
+    [(['servers', 'clients'] as const).filter(isFixed), true, fixedNodes(shortName(plugin.protocol.name))],
+    [['requests'], options.clients === 0, noClients(spelling.option('clients'))],
+  ];
+}
+
+function warningsOf(plugin: ProtocolPlugin, options: ExploreOptions, { commands }: Setup): readonly string[] {
+  const hasFewerRequests = typeof options.requests === 'number' && commands.length < options.requests;
+  return [
+    ...describeInexactInput(plugin, options),
+    ...describeIgnored(options, ignoredByProtocol(plugin, options)),
+    ...(hasFewerRequests ? [strings.ignored.fewerRequests(commands.length)] : []),
+  ];
 }
 
 /** For a user's file, tries the growing bounds of `verify`, and returns the first within which a property is violated. */
@@ -72,14 +117,14 @@ function resultOf(plugin: ProtocolPlugin, setup: Setup, found: ExploreResult): R
   const [first] = violations;
   const proof = (first?.proof ?? null) as unknown as Proof | null;
   return {
-    ok: first === undefined,
+    ok: first === undefined && complete,
     reason: first !== undefined ? 'violation' : complete ? 'passed' : 'limit',
     violation: first === undefined ? null : violationOf(plugin, proof?.verdict ?? first),
     steps: proof === null ? [] : stepsOf(plugin.protocol, proof.trace, Infinity, Infinity),
     trace: proof && withFormat(proof.trace),
     examined: distinct,
     complete,
-    ...exploredStates(plugin, setup, found),
+    ...withLimit(exploredStates(plugin, setup, found), describeLimit(found.end)),
   };
 }
 
@@ -89,6 +134,7 @@ export function variantOf({
   off = [],
   settings = {},
   states: _,
+  memory: __,
   ...rest
 }: ExploreOptions): string | undefined {
   const isPlain =
@@ -106,7 +152,8 @@ export function variantNames({ search: { variants = [] } }: ProtocolPlugin): rea
  * the options omit.
  */
 export function setupOf(plugin: ProtocolPlugin, options: ExploreOptions, startsWith = startingBounds): Setup {
-  const { variant, off = [], settings = {}, requests, timers, terms, servers, clients, states: _, ...faults } = options;
+  const { states: _, memory: __, ...bounded } = options;
+  const { variant, off = [], settings = {}, requests, timers, terms, servers, clients, ...faults } = bounded;
   knownRules(plugin, off);
   if (variant !== undefined && !variantNames(plugin).includes(variant))
     throw new BadInput(strings.unknownVariant(variant, variantNames(plugin)));

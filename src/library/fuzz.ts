@@ -15,10 +15,15 @@ import { splitPlan } from '#model/split-plan.ts';
 import { inProductUnits } from '#model/typed-settings.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { exemptionOf } from '#model/property.ts';
-import { traceUntil, type Trace } from '#model/trace.ts';
+import { explainRefusal } from '#model/strings/strings.ts';
+import { printPlan } from '#model/text.ts';
+import { traceUntil, type Planned, type Trace } from '#model/trace.ts';
+import { splitRemarks } from '#app/share/plan-remarks.ts';
 import { asFinding } from '#app/share/shared.ts';
 import { BadInput } from './bad-input.ts';
+import { describeInexactInput } from './ignored-options.ts';
 import { throwFirstLoadError, knownRules, LANGUAGE, strings } from './input.ts';
+import { planWarningsOf } from './plan-warnings.ts';
 import { replayRun } from './run.ts';
 import { statesOf, withSearchError } from './states.ts';
 import type { FuzzOptions, FuzzResult, PropertyStates } from './types.ts';
@@ -30,18 +35,28 @@ export async function fuzzProtocol(
   { off = [], runs = RUNS, from = 1, plan, ...parts }: FuzzOptions,
 ): Promise<FuzzResult> {
   knownRules(plugin, off);
+  if (parts.faults?.length === 0) throw new BadInput(strings.noFaults);
   const spawn = () => fuzzerInPlace(async () => plugin);
-  const { shape, loadErrors } = readShape(plugin, await plugin.randomTests(), {
+  const { shape, example, loadErrors } = readShape(plugin, await plugin.randomTests(), {
     ...parts,
     settings: inProductUnits(plugin.protocol.settings, parts.settings),
-    plan: plan === undefined ? undefined : splitPlan(plan),
+    plan: plan === undefined ? undefined : splitRemarks(splitPlan(plan)).plan,
   });
   throwFirstLoadError(loadErrors);
   const seeds = { protocol: plugin.protocol.name, off, from, last: from + runs - 1 };
   const params = shape === null ? seeds : { ...seeds, shape };
   const progress = await runFuzzer(params, 1, Infinity, spawn);
   const { found, error, tally } = progress;
-  const counts = { notGuaranteed: notGuaranteedOf(plugin, tally), audit: tally.audit };
+  const warnings = [
+    ...describeInexactInput(plugin, { ...parts, plan }),
+    ...planWarningsOf(plugin, example),
+    ...describeIdleLines(shape?.plan ?? [], tally),
+  ];
+  const counts = {
+    notGuaranteed: notGuaranteedOf(plugin, tally),
+    audit: tally.audit,
+    ...(warnings.length > 0 && { warnings }),
+  };
   if (error !== null) throw new Error(error);
   const examined = tally.runs;
   if (found !== null) {
@@ -65,6 +80,17 @@ export async function fuzzProtocol(
     ...fuzzedStates(plugin, progress),
     ...counts,
   };
+}
+
+/** Warnings about the lines of the plan that did nothing in any run, or that no run reached. */
+export function describeIdleLines(plan: readonly Planned[], { runs, planLines: effects }: Tally): readonly string[] {
+  if (runs === 0) return [];
+  const { idleInAllRuns, unreachedInAllRuns } = strings.ignored;
+  const lines = plan.map((line) => printPlan([line]));
+  const idle = effects.flatMap((effect, index) =>
+    effect === 'effective' ? [] : [idleInAllRuns(lines[index]!, explainRefusal(effect, LANGUAGE))],
+  );
+  return effects.length < lines.length ? [...idle, unreachedInAllRuns(lines.slice(effects.length))] : idle;
 }
 
 /** The state of each property over all runs. */

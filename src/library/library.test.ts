@@ -105,7 +105,7 @@ test('explore searches everything within its bounds, or finds the shortest viola
   const all = await explore('two-phase', { crashes: 0, timeouts: 0 });
   expect(all).toMatchObject({ ok: true, reason: 'passed', complete: true, trace: null });
   const some = await explore('two-phase', { states: 50 });
-  expect(some).toMatchObject({ ok: true, reason: 'limit', complete: false });
+  expect(some).toMatchObject({ ok: false, reason: 'limit', complete: false });
   expect(Object.values(some.propertyDetails).map(({ unchecked }) => unchecked)).toContain('timed');
 });
 

@@ -253,7 +253,7 @@ export interface ChecklistItem<Result = StoreResult> {
 }
 
 export interface ChecklistResult<Result = StoreResult> {
-  /** True if no item failed and no run violated a property. */
+  /** True if no item failed, no run violated a property, and `run` did not stop at a limit. */
   readonly passed: boolean;
   readonly items: readonly ChecklistItem<Result>[];
   /** The run that `measure` would make with the same options. The items have their own faults and durations. */

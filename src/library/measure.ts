@@ -1,5 +1,6 @@
 /** Sets up a measured run and builds its result, for both the library and the command line. */
 import { headlineOfReport } from '#app/narration/verdicts/load-headline.ts';
+import { splitRemarks } from '#app/share/plan-remarks.ts';
 import type { ScenarioParts } from '#app/share/scenario.ts';
 import { assembleNew } from '#app/share/start-problem.ts';
 import { canonical } from '#base/fingerprint.ts';
@@ -21,11 +22,13 @@ import { stuckRequests } from '#model/load/stuck-requests.ts';
 import { printPlan } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';
 import { BadInput } from './bad-input.ts';
+import { describeIgnored, describeIgnoredInScenario, IN_LIBRARY } from './ignored-options.ts';
 import { LANGUAGE, strings, throwFirstLoadError, withSuggestion } from './input.ts';
 import type { MeasureOptions, MeasureResult } from './measure-types.ts';
 import { planWarningsOf } from './plan-warnings.ts';
+import { withWarnings } from './result.ts';
 import { partsOf } from './scenario-parts.ts';
-import { statesOf } from './states.ts';
+import { statesOf, withLimit } from './states.ts';
 
 export const DEFAULT_DURATION_MS: Millis = 20_000;
 
@@ -139,6 +142,35 @@ export function loadSettings(
   return given.length === 0 && !hasRate ? base : { ...base, ...Object.fromEntries(given), loop };
 }
 
+/** Warnings about the load options that a setting in `chosen`, or a line of the plan, replaces. */
+export function describeIgnoredLoad(
+  plugin: ProtocolPlugin,
+  scenario: Scenario,
+  load: Pick<MeasureOptions, 'rate' | 'users' | 'think'>,
+  chosen: Config,
+  spelling = IN_LIBRARY,
+): readonly string[] {
+  const names = ['rate', 'users', 'think'] as const;
+  const { overriddenBy, planChangesLoad } = strings.ignored;
+  const rules = names.map((name) => [[name], name in chosen, overriddenBy(spelling.setting(name))] as const);
+  const loadWith = (plan: Scenario['plan']) => canonical(measurableOf(plugin).load({ ...scenario, plan }));
+  const isReplaced = names.some((name) => load[name] !== undefined) && loadWith(scenario.plan) !== loadWith([]);
+  return [...describeIgnored(load, rules, spelling), ...(isReplaced ? [planChangesLoad] : [])];
+}
+
+/** Adds the library's warnings about the options that the measured scenario does not use. */
+export function withIgnoredOptions<Result extends Pick<MeasureResult, 'warnings'>>(
+  result: Result,
+  plugin: ProtocolPlugin,
+  { scenario }: MeasuredSetup,
+  options: MeasureOptions,
+): Result {
+  return withWarnings(result, [
+    ...describeIgnoredInScenario(plugin, scenario, options),
+    ...describeIgnoredLoad(plugin, scenario, options, options.settings ?? {}),
+  ]);
+}
+
 /** Fills in the default load and times. Throws BadInput if the run is beyond the limits. */
 export function completeSetup(
   plugin: ProtocolPlugin,
@@ -171,7 +203,7 @@ export function setupFor(plugin: ProtocolPlugin, options: MeasureOptions): Measu
     off,
     network: { ...base.network, ...options.network },
     settings: { ...loadSettings(plugin, options, base.settings, options.settings), ...options.settings },
-    plan: plan === undefined ? base.plan : splitPlan(plan),
+    plan: plan === undefined ? base.plan : splitRemarks(splitPlan(plan)).plan,
   });
   throwFirstLoadError(loadErrors);
   return completeSetup(plugin, scenario, start, options);
@@ -181,7 +213,7 @@ export function measureProtocol(plugin: ProtocolPlugin, options: MeasureOptions)
   const setup = setupFor(plugin, options);
   const buckets: Bucket[] = [];
   const report = measureSetup(plugin, setup, (bucket) => options.buckets === true && buckets.push(bucket));
-  const measured = measureResult(plugin, setup.scenario, report);
+  const measured = withIgnoredOptions(measureResult(plugin, setup.scenario, report), plugin, setup, options);
   const result = isOpenEnded(options)
     ? withEarlyEnd(measured, plugin, { setup, report }, 'the option duration')
     : measured;
@@ -204,11 +236,12 @@ export function measureResult(plugin: ProtocolPlugin, scenario: Scenario, report
   const timeOf = (event: number) => report.properties.find(({ failure }) => failure?.seq === event)!.at!;
   const { causes, warnings } = findingFields(pluginFor(plugin, scenario).measurable!, scenario, report);
   const { kind, text, lines } = headlineOfReport(plugin, scenario, report, LANGUAGE);
+  const states = statesOf(pluginFor(plugin, scenario), report.properties, timeOf);
   return {
     ...reportFields(scenario, report),
     headline: { kind, text, lines: lines.map((line) => line.text) },
     ...(causes && { causes }),
-    ...statesOf(pluginFor(plugin, scenario), report.properties, timeOf),
+    ...withLimit(states, report.stopped === null ? null : strings.limits.measured),
     warnings: [
       ...planWarningsOf(plugin, scenario),
       ...warningsOf(scenario, report),

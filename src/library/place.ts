@@ -24,7 +24,9 @@ import { redis, redisSlot } from '#placement/schemes/redis.ts';
 import { SCHEMES, schemeNamed } from '#placement/schemes/schemes.ts';
 import { assumptionsText, errorText } from '#placement/strings/strings.ts';
 import { BadInput } from './bad-input.ts';
+import { IN_LIBRARY } from './ignored-options.ts';
 import { throwFirstLoadError, LANGUAGE, withSuggestion, strings } from './input.ts';
+import { withWarnings } from './result.ts';
 import type { PlaceNode, PlaceOptions, PlaceResult } from './types.ts';
 
 export function placeKeys(name: string, options: PlaceOptions): PlaceResult {
@@ -40,13 +42,41 @@ export function placeKeys(name: string, options: PlaceOptions): PlaceResult {
         ? named
         : withPositions(named, readRingSize(String(ringSize)), new Map(Object.entries(keyPositions ?? {})));
     const placement = built(scheme, members, settingsOf(scheme, settings), { keys, before: null });
-    return resultOf(placement, keys, replicas ?? null, apartOf(members));
+    const result = resultOf(placement, keys, replicas ?? null, apartOf(members));
+    const unused = Object.keys(keyPositions ?? {}).filter((key) => !Object.hasOwn(result.owners, key));
+    const hasIdleDomains = apartOf(members) !== 'nothing' && ignoresDomains(scheme, replicas ?? null);
+    return withWarnings(result, [
+      ...describeUnsupported(scheme, members, replicas ?? null),
+      ...(hasIdleDomains ? [strings.ignored.domainsWithoutReplicas] : []),
+      ...(unused.length > 0 ? [strings.ignored.unusedPositions(unused)] : []),
+    ]);
   });
 }
 
 function toMember(node: string | PlaceNode): Member {
   const { id, ...rest } = typeof node === 'string' ? { id: node } : node;
   return member(id, Object.fromEntries(Object.entries(rest).filter(([, value]) => value !== undefined)));
+}
+
+/** Warnings about weights or replicas that the scheme does not have. */
+export function describeUnsupported(
+  scheme: Scheme,
+  members: readonly Member[],
+  replicas: number | null,
+  spelling = IN_LIBRARY,
+): readonly string[] {
+  const hasWeights = members.some(({ weight }) => weight !== 1);
+  return [
+    ...(hasWeights && !scheme.weights ? [strings.ignored.noWeights(scheme.id)] : []),
+    ...(scheme.singleCopy && (replicas ?? 1) > 1
+      ? [strings.ignored.noReplicas(scheme.id, spelling.option('replicas'))]
+      : []),
+  ];
+}
+
+/** Racks and zones keep replicas apart. In Kafka, racks also decide which broker leads a partition. */
+export function ignoresDomains(scheme: Scheme, replicas: number | null): boolean {
+  return (replicas ?? 1) === 1 && scheme !== kafka;
 }
 
 export function withPositions({ id }: Scheme, size: number, keys: ReadonlyMap<string, number>): Scheme {

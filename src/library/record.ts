@@ -1,6 +1,7 @@
 /** Collects the results of a run event by event. Past events are not kept, so the run can be of any length. */
 import { valueText } from '#app/site/exports/events.ts';
 import { idleLine } from '#kernel/idle-lines.ts';
+import { clockSchedulerUntil } from '#kernel/schedule.ts';
 import { guardMemory } from '#base/memory-guard.ts';
 import { runToEnd } from '#base/run-to-end.ts';
 import { items } from '#base/sequence.ts';
@@ -27,9 +28,9 @@ import { isStartKnown } from '#model/spec.ts';
 import { printPlan } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';
 import { explainRefusal } from '#model/strings/strings.ts';
-import type { Moment, World } from '#model/world.ts';
+import { LIMITS, type Moment, type World } from '#model/world.ts';
 import { LANGUAGE, strings } from './input.ts';
-import { statesOf } from './states.ts';
+import { statesOf, withLimit } from './states.ts';
 import type { Operation, PropertyStates, RunReport, RunResult } from './types.ts';
 
 interface Verdicts extends Pick<RunResult, 'linearizable' | 'undecided' | 'lostWrites'> {
@@ -37,6 +38,13 @@ interface Verdicts extends Pick<RunResult, 'linearizable' | 'undecided' | 'lostW
   readonly violated: readonly Verdict[];
   readonly results: readonly PropertyResult[];
   readonly states: PropertyStates;
+  /** The limit that leaves the run without a verdict: on its events, or on the search that checks its clients' guarantee. */
+  readonly limit: 'events' | 'history' | null;
+}
+
+/** Whether the limit on events has ended a run before the time and the number of events that were asked for. */
+export function isCutShort(scenario: Scenario, world: World, until: Millis, events: number = Infinity): boolean {
+  return world.seq === LIMITS.moments && events > world.seq && clockSchedulerUntil(scenario, until)(world) !== null;
 }
 
 /** The number of configurations to try before the verdict is 'unknown'. Trying them all takes a few seconds. */
@@ -55,6 +63,7 @@ export class RunRecord {
   private readonly timeoutLog: TimeoutLog;
   /** The verdicts on the moments so far, once they have been asked for. */
   private known: Verdicts | null = null;
+  private isCut = false;
   /** The requests of load generators, which need not be part of the history, and their outcomes. */
   readonly generated = { begun: 0, ok: 0, refused: 0, failed: 0, unknown: 0 };
   /** The first event in which the lab's limit on messages in flight dropped one. */
@@ -99,6 +108,12 @@ export class RunRecord {
       this.add(moment);
       if (hasEnded(this.plugin, this.checks.checkState)) return;
     }
+  }
+
+  /** Call this if the limit on events has ended the run early. No property is then known to hold. */
+  markCutShort(): void {
+    this.isCut = true;
+    this.known = null;
   }
 
   private facts({ effects, node }: Moment): void {
@@ -159,10 +174,16 @@ export class RunRecord {
     const isolation = runToEnd(checkingIsolation(plugin, checks.history, LANGUAGE));
     const verdicts = { linearizable, sequential: () => checkSequential(this, checks.history, firstDoubt), isolation };
     const results = resultsOf(this, checks, world, verdicts, { isEnd: true });
+    const states = statesOf(plugin, results, (event) => this.timeOf(event));
+    const hasGivenUp = results.some(({ name, unchecked }) => {
+      if (unchecked !== 'undecided') return false;
+      return name === isolation?.property ? isolation.hasReachedLimit === true : this.whyUndecided() === 'limit';
+    });
     return {
       violated: violationsIn(results),
       results,
-      states: statesOf(plugin, results, (event) => this.timeOf(event)),
+      states: withLimit(states, this.isCut ? strings.limits.events(world.now, LIMITS.moments) : null),
+      limit: this.isCut ? 'events' : hasGivenUp ? 'history' : null,
       linearizable: linearizable === 'unknown' ? linearizable : linearizable === null,
       undecided: linearizable === 'unknown' ? this.whyUndecided() : null,
       lostWrites: lostWritesOf(this, checks, world),

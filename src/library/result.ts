@@ -61,6 +61,14 @@ export function stepsOf(protocol: Protocol, trace: Trace, event: number, now: nu
   return lines.sort(([a], [b]) => a - b).map(([at, choice]) => `${at}ms ${print(choice)}`);
 }
 
+export function withWarnings<T extends { readonly warnings?: readonly string[] }>(
+  result: T,
+  added: readonly string[],
+): T {
+  const warnings = [...(result.warnings ?? []), ...added];
+  return warnings.length === 0 ? result : { ...result, warnings };
+}
+
 /** Users may store a result's trace, so it says which corrections existed when it was made. */
 export function withFormat(trace: Trace): Trace & { readonly format: number } {
   return { ...trace, format: NEWEST_FORMAT };

@@ -1,9 +1,5 @@
 /** The warnings about values that do not decide a run as their author expects. */
-import {
-  describeDefaultTimeouts,
-  describeLimitedSettings,
-  describeUnusedSettings,
-} from '#app/play/diagnosis/overridden-settings.ts';
+import { describeDefaultTimeouts, describeLimitedSettings } from '#app/play/diagnosis/overridden-settings.ts';
 import type { Shared } from '#app/share/shared.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Scenario } from '#model/trace.ts';
@@ -14,16 +10,13 @@ export function hasUsersSettings({ provenance }: Shared): boolean {
   return provenance?.hasRandomSettings !== true;
 }
 
-/** Only the `typed` settings are reported as unused. */
 export function settingWarningsOf(
   plugin: ProtocolPlugin,
   scenario: Scenario,
   { timeouts, world }: RunRecord,
-  typed: readonly string[],
 ): readonly string[] {
   return [
     ...describeLimitedSettings(plugin, scenario, LANGUAGE),
-    ...describeUnusedSettings(plugin, scenario, LANGUAGE, typed),
     ...describeDefaultTimeouts(plugin, scenario, LANGUAGE, timeouts, world),
   ];
 }

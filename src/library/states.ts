@@ -63,6 +63,13 @@ export function withInterruption<T extends PropertyStates>(states: T, isInterrup
   return isInterrupted ? withoutVerdict(states, strings.searchInterrupted) : states;
 }
 
+/** Nor does a run or a search that has stopped at a limit. `text` names the limit, and is null if none was reached. */
+export function withLimit<T extends PropertyStates>(states: T, text: string | null): T {
+  if (text === null) return states;
+  const undecided = withoutVerdict(states, text);
+  return states.outcome.state === 'failed-not-guaranteed' ? { ...undecided, outcome: states.outcome } : undecided;
+}
+
 function withoutVerdict<T extends PropertyStates>(states: T, text: string): T {
   const properties = { ...states.properties };
   const propertyDetails = { ...states.propertyDetails };

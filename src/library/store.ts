@@ -5,7 +5,15 @@ import type { Bucket, Report } from '#model/load/load.ts';
 import { pluginFor, type ProtocolPlugin } from '#model/plugin.ts';
 import { LANGUAGE } from './input.ts';
 import type { MeasureOptions, StoreResult } from './measure-types.ts';
-import { isOpenEnded, measureResult, measureSetup, setupFor, withEarlyEnd, type MeasuredRun } from './measure.ts';
+import {
+  isOpenEnded,
+  measureResult,
+  measureSetup,
+  setupFor,
+  withEarlyEnd,
+  withIgnoredOptions,
+  type MeasuredRun,
+} from './measure.ts';
 
 const LISTED_WRONG_ANSWERS = 100;
 
@@ -13,7 +21,7 @@ export function measureStore(plugin: ProtocolPlugin, options: MeasureOptions): S
   const setup = setupFor(plugin, options);
   const buckets: Bucket[] = [];
   const report = measureSetup(plugin, setup, (bucket) => options.buckets === true && buckets.push(bucket));
-  const measured = storeResult(plugin, { setup, report });
+  const measured = withIgnoredOptions(storeResult(plugin, { setup, report }), plugin, setup, options);
   const result = isOpenEnded(options)
     ? withEarlyEnd(measured, plugin, { setup, report }, 'the option duration')
     : measured;

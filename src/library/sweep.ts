@@ -8,6 +8,7 @@ import type { ProtocolPlugin } from '#model/plugin.ts';
 import { BadInput } from './bad-input.ts';
 import { strings, throwFirstLoadError } from './input.ts';
 import type {
+  MeasureOptions,
   MeasureResult,
   StoreResult,
   SweepOptions,
@@ -15,7 +16,15 @@ import type {
   SweepResult,
   SweepValues,
 } from './measure-types.ts';
-import { loadIn, measureResult, measureSetup, setupFor, type MeasuredRun, type MeasuredSetup } from './measure.ts';
+import {
+  loadIn,
+  measureResult,
+  measureSetup,
+  setupFor,
+  withIgnoredOptions,
+  type MeasuredRun,
+  type MeasuredSetup,
+} from './measure.ts';
 import { shortReport, storeResult } from './store.ts';
 
 export const MAX_SWEEP_RUNS = 10_000;
@@ -76,13 +85,16 @@ function namingPoint<T>(values: SweepValues, create: () => T): T {
 export function sweepResult<Result>(
   points: readonly SweepValues[],
   runs: readonly MeasuredRun[],
-  resultOf: (run: MeasuredRun) => Result,
+  resultOf: (run: MeasuredRun, values: SweepValues) => Result,
 ): SweepResult<Result> {
   const seeds = runs.length / points.length;
   const reports = runs.map(({ report }) => report);
   return {
     points: points.map((values, at) => summaryOf(values, reports.slice(at * seeds, (at + 1) * seeds))),
-    runs: runs.map((run, at) => ({ values: points[Math.floor(at / seeds)]!, ...resultOf(run) })),
+    runs: runs.map((run, at) => {
+      const values = points[Math.floor(at / seeds)]!;
+      return { values, ...resultOf(run, values) };
+    }),
   };
 }
 
@@ -110,19 +122,21 @@ export function runSweep(
     seeds,
     given.map(([key]) => key),
   );
-  const setups = sweepSetups(points, seeds, ({ design, ...values }) => {
-    const own = Object.entries(values).filter(([key]) => OPTION_KEYS.includes(key));
-    return setupFor(plugin, {
-      ...options,
-      ...Object.fromEntries(own),
-      ...(design !== undefined && { design: String(design) }),
-      settings: { ...options.settings, ...values },
-    });
+  const optionsAt = ({ design, ...values }: SweepValues): MeasureOptions => ({
+    ...options,
+    ...Object.fromEntries(Object.entries(values).filter(([key]) => OPTION_KEYS.includes(key))),
+    ...(design !== undefined && { design: String(design) }),
+    settings: {
+      ...options.settings,
+      ...Object.fromEntries(Object.entries(values).filter(([key]) => !OPTION_KEYS.includes(key))),
+    },
   });
+  const setups = sweepSetups(points, seeds, (values) => setupFor(plugin, optionsAt(values)));
   const runs = setups.map((setup) => ({ setup, report: shortReport(measureSetup(plugin, setup)) }));
-  return sweepResult(points, runs, (run) =>
-    run.report.wrongAnswers === undefined
-      ? measureResult(plugin, run.setup.scenario, run.report)
-      : storeResult(plugin, run),
-  );
+  return sweepResult(points, runs, (run, values) => {
+    const { setup, report } = run;
+    const result =
+      report.wrongAnswers === undefined ? measureResult(plugin, setup.scenario, report) : storeResult(plugin, run);
+    return withIgnoredOptions(result, plugin, setup, optionsAt(values));
+  });
 }

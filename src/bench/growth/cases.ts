@@ -99,7 +99,7 @@ const HISTORIES: readonly Row[] = Object.entries(WORKLOADS).flatMap(([name, work
 
 const OTHER_COMMANDS: readonly Row[] = [
   ['trace/etcd-log', 3_000, (n) => command('trace etcd.log', { 'etcd.log': etcdLog(n) })],
-  ['explore/states', 10_000, (n) => command(`explore raft --timeouts 3 --crashes 2 --states ${n}`)],
+  ['explore/states', 10_000, (n) => command(`explore raft --timeouts 3 --crashes 2 --states ${n}`, {}, 4)],
   ['fuzz/seeds', 10, (n) => command(`fuzz paxos --seeds ${n} --workers 1`)],
   ['fuzz/plan', 20, (n) => command('fuzz two-phase --seeds 2 --workers 1 --plan plan', { plan: PLANS.keys(n) })],
   ['place/keys', 10_000, (n) => command('place ring --nodes 20 --replicas 3 --keys keys', { keys: keyList(n) })],
@@ -163,7 +163,11 @@ const LIBRARY: readonly Row[] = [
   ],
   ['lib.measure/rate', 300, (rate) => library((lab) => lab.measure('store', { rate, duration: 2_000 }))],
   ['lib.sweep/seeds', 2, (seeds) => library((lab) => lab.sweep('balancer', { seeds, duration: 5_000 }))],
-  ['lib.explore/states', 5_000, (states) => library((lab) => lab.explore('zab', { timeouts: 3, crashes: 2, states }))],
+  [
+    'lib.explore/states',
+    5_000,
+    (states) => library((lab) => lab.explore('zab', { timeouts: 3, crashes: 2, states }), false),
+  ],
   ['lib.fuzz/runs', 4, (runs) => library((lab) => lab.fuzz('two-phase', { runs }))],
   [
     'lib.judge/sequential',

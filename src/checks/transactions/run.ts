@@ -15,6 +15,8 @@ export interface IsolationVerdict {
   readonly property: string;
   readonly violated: Verdict | null;
   readonly unknown: string | null;
+  /** Set if that reason is the limit of the search for cycles. */
+  readonly hasReachedLimit?: true;
 }
 
 /** Yields periodically. Returns null if the plugin has no such property. */
@@ -38,7 +40,9 @@ export function* checkingIsolation(
   }
   if (checkResult.verdict !== false) {
     const { unknown } = checkResult;
-    return { property, violated: null, unknown: unknown === null ? null : anomalyStrings[language].undecided[unknown] };
+    if (unknown === null) return { property, violated: null, unknown };
+    const why = anomalyStrings[language].undecided[unknown];
+    return { property, violated: null, unknown: why, ...(unknown !== 'unrelated' && { hasReachedLimit: true }) };
   }
   // Find the shortest prefix that contains an anomaly.
   let [sound, wrong] = [0, events.length];

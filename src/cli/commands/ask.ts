@@ -5,6 +5,7 @@ import { askStrings } from '#app/play/ask/strings/en.ts';
 import { warnOfIdleLines } from '#cli/diagnosis.ts';
 import type { AskAnswer } from '#library/ask-types.ts';
 import { askAbout } from '#library/ask.ts';
+import { isCutShort } from '#library/record.ts';
 import { LIMITS } from '#model/world.ts';
 import { BadInput, defineCommand, EXIT, type Context } from '#cli/command.ts';
 import { isMissing } from '#cli/file-text.ts';
@@ -38,7 +39,7 @@ export const ask = defineCommand({
   async run({ flags: { json, ...setup }, positionals }, context) {
     const sources = sourcesAmong(context, positionals, setup.scenario !== undefined);
     const questions = joinQuestions(positionals.slice(sources.length));
-    const opened = await openState(context, setup, sources);
+    const { isCut = false, ...opened } = await openState(context, setup, sources);
     const result = await askAbout(opened.plugin, opened.shared, questions, opened.names);
     warnOfOldFormat(context, opened);
     const { answers, now } = result;
@@ -51,7 +52,7 @@ export const ask = defineCommand({
       lines.unshift(describeRulesOff(off, LANGUAGE));
     else if (off.length > 0) context.warn(describeRulesOff(off, LANGUAGE));
     context.write(`${json === true ? JSON.stringify(result, null, 2) : lines.join('\n')}\n`);
-    return answers.some(({ answer }) => answer === 'unknown') ? EXIT.undecided : EXIT.ok;
+    return isCut || answers.some(({ answer }) => answer === 'unknown') ? EXIT.undecided : EXIT.ok;
   },
 });
 
@@ -64,11 +65,12 @@ function sourcesAmong(context: Context, [first, second]: readonly string[], hasS
   return isProtocol && second !== undefined && isName(second) ? [first, second] : [first];
 }
 
+/** `isCut` is set if the limit on events has ended the run before the moment that the user asked about. */
 async function openState(
   context: Context,
   flags: FlagValues<typeof SETUP_FLAGS>,
   sources: readonly string[],
-): Promise<Whole> {
+): Promise<Whole & { readonly isCut?: boolean }> {
   const source = sources.at(-1);
   if (source === undefined && flags.scenario === undefined) throw new BadInput(cli.ask.noSource);
   const isSaved = source !== undefined && (isFileOrLink(source) || !isMissing(context, source));
@@ -84,7 +86,10 @@ async function openState(
   const opening = recording?.shared.position ? ([recording.opensAt, LIMITS.moments] as const) : ([0, 0] as const);
   const [until, events] = staysInPlace ? opening : end;
   if (flags.plan !== undefined && script.length === 0) warnOfIdleLines(context, plugin, scenario, { until, events });
-  return { plugin, shared: playScenario(plugin, scenario, until, events, script), loadError: null, names };
+  const { shared, world } = playScenario(plugin, scenario, until, events, script);
+  const isCut = until !== Infinity && isCutShort(scenario, world, until);
+  if (isCut) context.warn(cli.wrong.longest(world.now, LIMITS.moments));
+  return { plugin, shared, loadError: null, names, isCut };
 }
 
 function linesOf(

@@ -4,8 +4,9 @@ import { assemble } from '#app/share/scenario.ts';
 import { isCodeFile } from '#cli/own-file.ts';
 import { badInputOf } from '#library/input.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
-import { singleArgument, rulesIn, settingsIn } from '#cli/arguments.ts';
+import { singleArgument, rulesIn, settingsIn, warnOfSettings } from '#cli/arguments.ts';
 import { BadInput, defineCommand, pluginOf, EXIT, type Context } from '#cli/command.ts';
+import { warnOfUnusedSettings } from '#cli/diagnosis.ts';
 import { OFF_FLAG, SET_FLAG, type FlagTable, type FlagValues } from '#cli/flags.ts';
 import { fileDisk, NO_DISK } from '#cli/maelstrom/disk.ts';
 import { MaelstromNode, type NodeEnvironment, type Settings } from '#cli/maelstrom/node.ts';
@@ -39,11 +40,11 @@ export const node = defineCommand({
   async run({ flags, positionals }, context) {
     const name = singleArgument(positionals, cli.wrong.aProtocol);
     if (isCodeFile(name)) throw new BadInput(cli.own.noNode);
-    return serving(settingsOf(await pluginOf(context, name), flags), flags, context);
+    return serving(settingsOf(context, await pluginOf(context, name), flags), flags, context);
   },
 });
 
-function settingsOf(plugin: ProtocolPlugin, { set = [], off = [] }: Flags): Settings {
+function settingsOf(context: Context, plugin: ProtocolPlugin, { set = [], off = [] }: Flags): Settings {
   requireStore(plugin);
   const wanted = settingsIn(plugin.protocol.settings, set);
   const real = Object.entries(REAL).filter(([name]) => plugin.protocol.settings.some(({ key }) => key === name));
@@ -52,6 +53,8 @@ function settingsOf(plugin: ProtocolPlugin, { set = [], off = [] }: Flags): Sett
     loadErrors: [loadError],
   } = assemble(plugin, { settings: { ...Object.fromEntries(real), ...wanted }, off: rulesIn(plugin, off) });
   if (loadError !== undefined) throw badInputOf(loadError);
+  warnOfSettings(context, plugin.protocol.settings, set);
+  warnOfUnusedSettings(context, plugin, scenario, Object.keys(wanted));
   // If the user sets `reads` explicitly, no barrier is added.
   const barrier = !('reads' in wanted) && plugin.guarantee(assemble(plugin, {}).scenario) !== 'linearizable';
   return { plugin, config: scenario.config, off: scenario.off, barrier };

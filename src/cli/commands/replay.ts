@@ -1,15 +1,17 @@
 /** `replay`: replays the runs of a link or file, and reports if one diverges from the original. */
+import { joinPair, type SecondRun } from '#app/play/compare/pair-link.ts';
 import { encodeLink } from '#app/share/codec.ts';
 import { linkToHandout } from '#app/share/handout-link.ts';
 import type { SavedRun } from '#app/share/handout.ts';
 import { replaying } from '#app/share/replaying.ts';
+import { hasSeveralLinks } from '#app/share/several-links.ts';
 import type { Shared } from '#app/share/shared.ts';
 import { signature } from '#app/share/signature.ts';
 import { explain } from '#app/share/strings/strings.ts';
 import { playWholeRun } from '#app/play/remarks/whole-run.ts';
 import { explainRun } from '#app/play/turning-point/explain-run.ts';
 import { withResult } from '#library/ask.ts';
-import { badInputOf } from '#library/input.ts';
+import { badInputOf, strings as library } from '#library/input.ts';
 import { RunRecord } from '#library/record.ts';
 import { hasUsersSettings } from '#library/setting-warnings.ts';
 import { singleArgument } from '#cli/arguments.ts';
@@ -17,7 +19,7 @@ import { BadInput, defineCommand, EXIT, type Context } from '#cli/command.ts';
 import { findHeadline } from '#cli/conclusion.ts';
 import { createReport, printReports, type Report } from '#cli/document.ts';
 import { extendHandout, openInputHandout, warnOfUnplacedRemarks } from '#cli/handout.ts';
-import { openInput, requireEvents, warnOfOldFormat } from '#cli/input.ts';
+import { openInput, openSecondRun, requireEvents, warnOfOldFormat } from '#cli/input.ts';
 import { cli, LANGUAGE } from '#cli/strings/strings.ts';
 import { linkInWebPage } from '#app/share/web-page.ts';
 import { checkOutputs } from '#cli/outputs.ts';
@@ -28,7 +30,7 @@ import { ROUNDS_FLAG } from '#cli/run-flags.ts';
 export const replay = defineCommand({
   name: 'replay',
   positionals: '<link|file>',
-  about: 'Replays every run of a link or a file and prints the results.',
+  about: 'Replays every run of a link or a file, including both runs of a comparison, and prints the results.',
   flags: {
     ...PAGE_FLAGS,
     rounds: ROUNDS_FLAG,
@@ -38,31 +40,43 @@ export const replay = defineCommand({
     checkPageFlags(flags);
     const word = singleArgument(positionals, cli.wrong.runOrFile);
     const opened = await openInput(context, word);
+    if (hasSeveralLinks(opened.link ?? '')) throw new BadInput(library.severalLinks);
     if (opened.handout === undefined) requireEvents(word, opened);
     checkOutputs(context, flags, { keeps: { html: (text) => linkInWebPage(text) !== null } });
     warnOfOldFormat(context, opened);
     const given = await openInputHandout(context, opened, flags);
     const handout = extendHandout(given, opened, flags.title);
-    const runs = handout?.runs ?? [{ ...opened, remarks: [] }];
+    const { second } = opened;
+    if (second !== undefined && handout !== null) throw new BadInput(cli.handout.takesNone);
+    const runB = second === undefined ? null : await openSecondRun(context, second);
+    const runs = handout?.runs ?? [opened, ...(runB === null ? [] : [runB])].map((run) => ({ ...run, remarks: [] }));
     const replays: Replay[] = [];
     for (const [index, run] of runs.entries()) {
       const label = runs.length === 1 ? '' : `${cli.handout.run(index + 1, runs.length)}: `;
       const warn = (line: string): void => context.warn(label + line);
-      const whole = handout === null ? run : { ...run, shared: (await playWholeRun(run)).shared };
+      if (index > 0 && runB !== null) warnOfOldFormat({ ...context, warn }, runB);
+      const isRecorded = handout === null && run.shared.trace.length > 0;
+      const whole = isRecorded ? run : { ...run, shared: (await playWholeRun(run)).shared };
       replays.push(await replayOne({ ...context, warn }, flags, whole, opened.link, label));
     }
     const reports = replays.map(({ report }) => report);
-    const link = handout === null ? reports[0]!.document.link : `#${(await linkToHandout(handout)).fragment}`;
+    const link = handout === null ? linkToRuns(reports, second) : `#${(await linkToHandout(handout)).fragment}`;
     if (flags.html !== undefined) {
       const { pageOfInput, saveWebPage } = await import('#cli/web-page.ts');
       const input = { ...opened, shared: replays[0]!.shared };
-      await saveWebPage(context, flags, await pageOfInput(context, input, link, handout));
+      await saveWebPage(context, flags, pageOfInput(input, runB, link, handout));
     }
     const code = printReports(context, reports, link, handout?.title);
     // Success would claim that all runs have been checked.
     return opened.handout !== undefined && given === null ? EXIT.badInput : code;
   },
 });
+
+/** The link to the only run, or to both runs of a comparison. */
+function linkToRuns(reports: readonly Report[], second: SecondRun | undefined): string {
+  const [a, b] = reports.map(({ document }) => document.link);
+  return second === undefined ? a! : joinPair(a!, b!, second.time, second.locked).fragment;
+}
 
 interface Replay {
   readonly report: Report;

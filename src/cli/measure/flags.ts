@@ -39,7 +39,8 @@ const LOAD_FLAGS = {
   variants: { about: 'measures the experiment and all its variants, and compares them in a table' },
   sweep: {
     value: 'rate[=RATES]',
-    about: 'measures several rates, given as 50,80,120 or 50..150:25 (default: 10% to 110% of the servers’ capacity)',
+    about:
+      'measures several steady rates, each with the plan’s faults, given as 50,80,120 or 50..150:25 (default: 10% to 110% of the servers’ capacity)',
   },
   plan: {
     value: PLAN_VALUE,

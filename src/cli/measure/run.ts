@@ -3,7 +3,8 @@ import { encodeLoadTest } from '#app/tool-pages/load/load-link.ts';
 import { bucketsCsv, sweepCsv } from '#checks/measure/export.ts';
 import { measureProblem } from '#checks/measure/limits.ts';
 import { pointOf } from '#checks/measure/sweep.ts';
-import { BadInput, EXIT, pluginOf, writeJson, type Context } from '#cli/command.ts';
+import { settingsIn } from '#cli/arguments.ts';
+import { BadInput, exitCodeFor, pluginOf, writeJson, type Context } from '#cli/command.ts';
 import { warnOfIgnoredFlags } from '#cli/ignored-flags.ts';
 import { measureEnglish as strings } from '#cli/strings/en-measure.ts';
 import { cli, LANGUAGE } from '#cli/strings/strings.ts';
@@ -11,6 +12,7 @@ import type { MeasureResult } from '#library/measure-types.ts';
 import { measureResult, withEarlyEnd, type MeasuredSetup } from '#library/measure.ts';
 import type { Bucket } from '#model/load/load.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
+import { printPlan } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';
 import type { MeasureFlags } from './flags.ts';
 import { measureAll, measureOne, threadsOf } from './pool.ts';
@@ -66,8 +68,9 @@ const CONFLICTS = [
 ] as const;
 
 export function exitCodeOf(results: readonly Pick<MeasureResult, 'outcome' | 'stopped'>[]): number {
-  if (results.some(({ outcome }) => outcome.state === 'violated')) return EXIT.broken;
-  return results.some(({ stopped }) => stopped !== null) ? EXIT.undecided : EXIT.ok;
+  return exitCodeFor(
+    results.map(({ outcome, stopped }) => ({ hasFailed: outcome.state === 'violated', isUndecided: stopped !== null })),
+  );
 }
 
 async function linkOf(plugin: ProtocolPlugin, { scenario, until, warmUp }: MeasuredSetup): Promise<string> {
@@ -127,16 +130,20 @@ async function printSweep(job: Job, setup: MeasuredSetup, rates: readonly number
   const { scenario } = setup;
   const measurable = plugin.measurable!;
   const steady = measurable.atRate(scenario, 0);
+  const loadLines = scenario.plan.filter((line) => !steady.plan.includes(line)).map((line) => printPlan([line]));
+  if (loadLines.length > 0 && flags.plan !== undefined) throw new BadInput(strings.sweepAndLoad(loadLines[0]!));
+  const typed = Object.keys(settingsIn(plugin.protocol.settings, flags.set));
+  const replaced = typed.find((key) => scenario.config[key] !== steady.config[key]);
+  if (replaced !== undefined) throw new BadInput(strings.sweepAndSetting(replaced));
   const setups = rates.map((rate) => ({ ...setup, scenario: measurable.atRate(scenario, rate) }));
   for (const one of setups) {
     const problem = measureProblem(plugin, one.scenario, one.until, one.warmUp);
     if (problem !== null) throw new BadInput(problem[LANGUAGE]);
   }
   const measured = await measureAll(context, plugin, setups, job.threads);
-  const results = measured.map(({ report }) => measureResult(plugin, steady, report));
+  const results = measured.map((run) => measureResult(plugin, run.setup.scenario, run.report));
   const points = measured.map(({ report }, index) => pointOf(rates[index]!, report));
-  const ignored = scenario.plan.length - steady.plan.length;
-  const warnings = ignored === 0 ? remarks : [...remarks, strings.sweepIgnores(ignored)];
+  const warnings = loadLines.length === 0 ? remarks : [...remarks, strings.sweepReplaces(loadLines)];
   if (flags.csv === true) writeCsv({ ...job, remarks: warnings }, sweepCsv(points), results);
   else if (flags.json === true) writeJson(context, { points, runs: results, warnings });
   else context.write(sweepText(plugin, results, measurable.queueModel(scenario), warnings));

@@ -3,13 +3,12 @@ import { decodeLink } from '#app/share/codec.ts';
 import { originalFormat } from '#app/share/format.ts';
 import { startProblem } from '#app/share/start-problem.ts';
 import { repeatableActions } from '#app/tool-pages/load/load-link.ts';
-import { canonical } from '#base/fingerprint.ts';
 import { sweepRates } from '#checks/measure/sweep.ts';
 import { settingsIn, splitList, time, wholeNumber } from '#cli/arguments.ts';
 import { BadInput, type Context } from '#cli/command.ts';
 import { scenarioOf } from '#cli/commands/run.ts';
 import { warnOfCorrectedRun } from '#cli/diagnosis.ts';
-import { warnOfIgnoredFlags } from '#cli/ignored-flags.ts';
+import { AS_FLAGS } from '#cli/ignored-flags.ts';
 import { isLink, openScenario, requireLoaded, warnOfOldFormat, warnOfUnreadParts } from '#cli/input.ts';
 import { scenarioForNewRun } from '#cli/recording.ts';
 import { measureEnglish as strings } from '#cli/strings/en-measure.ts';
@@ -17,6 +16,7 @@ import { cli, LANGUAGE } from '#cli/strings/strings.ts';
 import {
   completeSetup,
   DEFAULT_DURATION_MS,
+  describeIgnoredLoad,
   loadSettings,
   startNamed,
   startParts,
@@ -110,15 +110,11 @@ export function setupOf(
   const load = { rate, users: wholeNumber('--users', flags.users, 1, LOAD_LIMITS.users), think: timeOf('think') };
   const base = startParts(plugin, start, flags.design);
   const chosen = settingsIn(plugin.protocol.settings, flags.set);
-  for (const name of ['rate', 'users', 'think'] as const)
-    warnOfIgnoredFlags(context, flags, [[[name], name in chosen, cli.ignored.overriddenBy(`--set ${name}`)]]);
   const parts = { ...base, settings: loadSettings(plugin, load, { ...base.settings, ...settings }, chosen) };
   const scenario = scenarioOf(context, flags, { plugin, parts });
   const problem = startProblem({ plugin, scenario });
   if (problem !== null) throw new BadInput(problem[LANGUAGE]);
-  const loadWith = (plan: Scenario['plan']) => canonical(plugin.measurable!.load({ ...scenario, plan }));
-  const isLoadGiven = Object.values(load).some((value) => value !== undefined);
-  if (isLoadGiven && loadWith(scenario.plan) !== loadWith([])) context.warn(strings.planChangesLoad);
+  for (const warning of describeIgnoredLoad(plugin, scenario, load, chosen, AS_FLAGS)) context.warn(warning);
   const duration = timeOf('for') ?? (start?.endsExactly === true && flags.plan === undefined ? start.until : undefined);
   return completeSetup(plugin, scenario, start, { rate, duration, warmUp: timeOf('warm-up'), plan: flags.plan });
 }

@@ -3,6 +3,8 @@ import { quantity } from '#base/english.ts';
 /** An author's text is quoted as in JSON, so that it stays on one line and cannot pass for a line of the report. */
 const quote = (text: string): string => JSON.stringify(text.trim());
 
+const runs = (numbers: readonly number[]): string => numbers.map((number) => `run ${number}`).join(', ');
+
 /** How much of a remark a warning repeats. */
 const EXCERPT_LENGTH = 40;
 
@@ -10,8 +12,8 @@ const EXCERPT_LENGTH = 40;
 export const handoutEnglish = {
   quote,
   run: (number: number, all: number) => `run ${number} of ${all}`,
-  checked: (all: number, failed: readonly number[]) =>
-    `${all} checked; ${failed.length === 0 ? 'none failed' : `failed: ${failed.map((number) => `run ${number}`).join(', ')}`}`,
+  checked: (all: number, failed: readonly number[], undecided: readonly number[]) =>
+    `${all} checked; ${failed.length === 0 ? 'none failed' : `failed: ${runs(failed)}`}${undecided.length === 0 ? '' : `; no verdict: ${runs(undecided)}`}`,
   notOpened: (why: string) => `the remarks and further runs could not be opened: ${why}`,
   onlyOwnRun: (why: string) => `only one run is used, because the remarks and further runs could not be opened: ${why}`,
   otherRun: 'the link shows a run that is not one of them; go back to the remarks on the page, and copy that link',
@@ -20,6 +22,9 @@ export const handoutEnglish = {
   notMeasured: 'a measured run has no title or remarks, so its link and its file will not have them',
   leftOut: (number: number, all: number) =>
     `this is run ${number} of ${all}, and the others are not checked; replay checks them all`,
+  onlyRunA: 'this is run A of a comparison, and run B is not checked; replay and compare check both',
+  onlyFirstLink: 'the text has links to several runs, and only the first is used',
+  runB: 'run B',
   ignoredInPlan: (count: number) =>
     `the plan has ${quantity(count, 'remark')}, which this command ignores; only run keeps remarks`,
   toCheck: (count: number) =>

@@ -2,8 +2,6 @@
 import { joinList, plural } from '#base/english.ts';
 
 export const ignoredEnglish = {
-  noEffect: (names: readonly string[], advice: string) =>
-    `${joinList(names.map((name) => `--${name}`))} ${plural(names.length, 'has', 'have')} no effect here; ${advice}`,
   unread: (count: number, command: string) => `leave ${plural(count, 'it', 'them')} out (see: help ${command})`,
   repeated: (flag: string, kept: string, dropped: readonly string[]) =>
     `${flag} is repeated, so '${kept}' replaces ${joinList(dropped.map((value) => `'${value}'`))}; give only one value`,
@@ -15,21 +13,17 @@ export const ignoredEnglish = {
     }`,
   unreached: (lines: readonly string[]) =>
     `the run ends before "${lines.join('; ')}"; to go further, use a later --until`,
-  idleInAllRuns: (line: string, why: string) => `"${line}" had no effect in any run: ${why}`,
-  unreachedInAllRuns: (lines: readonly string[]) => `no run reached "${lines.join('; ')}"`,
   add: (...choices: readonly string[]) => `add ${joinList(choices, 'or')}`,
   choose: (...choices: readonly string[]) => `use ${joinList(choices, 'or')}`,
-  overriddenBy: (flag: string) => `${flag} takes precedence, so give only one of them`,
-  fixedNodes: (protocol: string) => `the protocol and its settings determine these nodes (see: settings ${protocol})`,
   referenceModel: (model: string, protocol: string) =>
     `${model} is a reference model with fixed rules and faults, so name a protocol instead, as in: explore ${protocol}`,
   notForLiveness: 'to search for safety violations with these options, leave out --liveness',
-  noTerms: 'the search does not count terms in this protocol, so limit it with --timeouts',
   onlyRules: 'to run the tests, leave out --rules',
   savedRun: 'this is a saved run, so to check it as a history, export it first with trace --format',
   notALog: 'this is a run, so name a log file instead',
   noPoints: 'this scheme has no positions or slots, so choose another one, such as ring',
   notRandom: 'this method does not pick at random, so add --rate to measure random arrivals',
   notHashed: 'this method does not hash that part of a request, so choose one in the file that does',
+  loadTest: 'the file’s duration and warm-up have no effect here; to measure it, use store or balance --scenario',
   oneRun: 'a single run uses one thread, so add --sweep or --variants',
 };

@@ -14,15 +14,16 @@ export const measureEnglish = {
   conflict: (a: string, b: string) => `--${a} and --${b} cannot be used together`,
   noVariants: (names: readonly string[]) =>
     `--variants needs a --scenario that has variants${names.length === 0 ? '' : `: ${joinList(names, 'or')}`}`,
-  planChangesLoad: 'the plan has load commands, which replace the load from the options when they run',
   progress: (done: number, until: number) =>
     `measured ${formatNumber(done / 1_000)} of ${formatNumber(until / 1_000)} s`,
   batchProgress: (done: number, runs: number, share: number) =>
     `measured ${formatNumber(done)} of ${groupedQuantity(runs, 'run')} (${Math.floor(share * 100)}%)`,
   stepsIgnored: (actions: number) =>
     `a measured run cannot repeat actions on single messages or timers, so it leaves out ${groupedQuantity(actions, 'manual action')} of the saved run`,
-  sweepIgnores: (lines: number) =>
-    `A sweep uses a steady load without later faults, so it left out ${groupedQuantity(lines, 'line')} of the plan.`,
+  sweepAndLoad: (line: string) => `--sweep sets the load of each run, so the plan cannot; remove "${line}"`,
+  sweepAndSetting: (key: string) => `--sweep sets a steady open load in each run; remove --set ${key}`,
+  sweepReplaces: (lines: readonly string[]) =>
+    `The sweep sets the load of each run, so it left out "${lines.join('; ')}" from the scenario’s plan.`,
   title: (name: string, load: string, duration: string, warmUp: string | null, seed: number, seeds: number) =>
     `${name}: ${load}; ${duration} ${warmUp === null ? 'without a warm-up' : `including a warm-up of ${warmUp}`}; ${seeds === 1 ? `seed ${seed}` : `seeds ${seed} to ${seed + seeds - 1}`}`,
   heads: {

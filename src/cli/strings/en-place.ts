@@ -38,9 +38,6 @@ export const placeEnglish = {
   hidden: (hidden: number) => `… ${hidden} more; use --json to list them all`,
   measures: ({ maxOverMean, cv, efficiency, memory, probes }: Measures) =>
     `max/mean ${maxOverMean.toFixed(3)}, coefficient of variation ${cv.toFixed(4)}, efficiency ${efficiency.toFixed(3)}; ${count(memory, 'byte')}, ${count(Number(probes.toFixed(2)), 'probe')} per lookup`,
-  noWeights: (scheme: string) => `${scheme} ignores weights`,
-  noReplicas: (scheme: string) =>
-    `in ${scheme}, a master never stores another master's keys, so each key has one node; list only the masters, and leave out --replicas`,
   wrong: {
     noScheme: (known: readonly string[]) => `no scheme was given; use one of: ${known.join(', ')}`,
     nothingHashed: 'with --ring-size nothing is hashed; leave out --hash and --set',

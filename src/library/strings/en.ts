@@ -1,4 +1,4 @@
-import { formatNumber, plural } from '#base/english.ts';
+import { formatNumber, joinList, plural, quantity } from '#base/english.ts';
 
 const GIVE_ENDS = 'give only their ends, from the last entry that all servers share';
 
@@ -6,6 +6,13 @@ export const en = {
   didYouMean: (name: string) => `did you mean ${name}?`,
   searchInterrupted: 'The search was interrupted, so there is no verdict.',
   searchFailed: (why: string) => `The search failed: ${why}.`,
+  limits: {
+    events: (at: number, most: number) =>
+      `The run stopped at ${at} ms, because a run is limited to ${formatNumber(most)} events, so there is no verdict.`,
+    search: (limit: 'states' | 'depth' | 'bytes') =>
+      `The search reached its ${{ states: 'state', depth: 'depth', bytes: 'memory' }[limit]} limit, so there is no verdict.`,
+    measured: 'The run stopped early, so there is no verdict.',
+  },
   nothingViolated: 'this run does not violate any property',
   attachedShrink:
     'a run of attached programs cannot be shrunk without running the programs; use consensus-lab attach --test',
@@ -16,10 +23,33 @@ export const en = {
   unreachedLine: (line: string) => `The run ended before the plan line '${line}'.`,
   handout: {
     notOpened: (why: string) => `The remarks and further runs could not be opened: ${why}.`,
+    inRunB: (problem: string) => `run B: ${problem}`,
     leftOut: 'The link or file has further runs, which were not used. replay() checks them all.',
-    failed: (index: number) => `A further run has failed; see next[${index}].`,
+    failed: (index: number) => `A further run has not passed; see next[${index}].`,
     ignoredInPlan: 'A result has no place for the plan’s remarks. The command run keeps them in its link.',
   },
+  severalLinks: 'the text has links to several runs; replay each of them separately',
+  onlyFirstLink: 'The text has links to several runs, and only the first was used.',
+  ignored: {
+    noEffect: (options: readonly string[], advice: string) =>
+      `${joinList(options)} ${plural(options.length, 'has', 'have')} no effect here; ${advice}`,
+    fixedNodes: (protocol: string) => `the protocol and its settings determine these nodes (see: settings ${protocol})`,
+    noTerms: (timeouts: string) => `the search does not count terms in this protocol, so limit it with ${timeouts}`,
+    noClients: (clients: string) => `the search has no clients, so raise ${clients}`,
+    overriddenBy: (option: string) => `${option} takes precedence, so give only one of them`,
+    planChangesLoad: 'the plan has load commands, which replace the load from the options when they run',
+    fewerRequests: (count: number) =>
+      `the protocol has only ${quantity(count, 'default request')}, so the search has no more; give a list of requests instead`,
+    idleInAllRuns: (line: string, why: string) => `"${line}" had no effect in any run: ${why}`,
+    unreachedInAllRuns: (lines: readonly string[]) => `no run reached "${lines.join('; ')}"`,
+    noWeights: (scheme: string) => `${scheme} ignores weights`,
+    noReplicas: (scheme: string, option: string) =>
+      `in ${scheme}, a master never stores another master's keys, so each key has one node; list only the masters, and leave out ${option}`,
+    domainsWithoutReplicas: 'racks and zones have no effect here; they keep replicas apart, so add the option replicas',
+    unusedPositions: (keys: readonly string[]) =>
+      `the positions of ${joinList(keys)} have no effect here; add them to keys`,
+  },
+  noFaults: 'fuzz: the list of faults is empty; name at least one kind, or leave it out to let each seed choose',
   earlyEnd: {
     pending: (until: number, client: string, option: string) =>
       `The run ends at ${until} ms, long before ${client}’s request does. Raise ${option} to see the result.`,

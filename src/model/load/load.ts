@@ -303,7 +303,7 @@ export interface Measurable<S = unknown> {
   overload?(scenario: Scenario, report: Report): Overload | null | undefined;
   readonly writer: Localized<HeadlineWriter>;
   load(scenario: Scenario): LoadSummary;
-  /** The same system under a steady open load, without the plan's later faults. */
+  /** The same system under a steady open load, without the plan's lines that set the load. */
   atRate(scenario: Scenario, rate: number): Scenario;
   /** Returns null if no queueing formula comes close. */
   queueModel(scenario: Scenario): QueueModel | null;

@@ -55,7 +55,8 @@ const MAX_AUTOMATIC_CAPACITY = 500;
 /** The sweep of a scenario's system and its queueing theory. Scenarios that differ only in load or faults share one sweep. */
 export function curveOf({ measurable }: ProtocolPlugin, scenario: Scenario, language: Language) {
   const strings = measureStrings[language];
-  const spec: RunSpec = { ...POINT, scenario: measurable!.atRate(scenario, 1) };
+  const system = { ...scenario, plan: scenario.plan.filter(([at]) => at === 0) };
+  const spec: RunSpec = { ...POINT, scenario: measurable!.atRate(system, 1) };
   const model = measurable!.queueModel(spec.scenario);
   const sweep = { spec, key: keyOf(spec) };
   if (model === null) return { ...sweep, isAutomatic: false, theory: null };

@@ -74,7 +74,7 @@ test('compare prints a text report, and exits with 1 if a property is violated',
 });
 
 test(
-  'compare accepts two saved runs or one comparison file, from which replay takes run A',
+  'compare accepts two saved runs or one comparison file, of which replay checks both runs',
   { tags: 'slow' },
   async () => {
     for (const seed of [1, 2]) await call(`run raft --seed ${seed} --until 300ms --save ${seed}.json`);
@@ -83,7 +83,10 @@ test(
     const [a, b] = [1, 2].map((seed) => JSON.parse(files[`${seed}.json`]!));
     files['pair.json'] = JSON.stringify({ ...a, comparison: { b } });
     expect(await documentOf('pair.json')).toEqual(document);
-    expect(await call('replay pair.json --json')).toEqual(await call('replay 1.json --json'));
+    const replayed = async (file: string) => JSON.parse((await call(`replay ${file} --json`)).out);
+    const both = await replayed('pair.json');
+    expect(both).toEqual({ ...(await replayed('1.json')), next: [await replayed('2.json')], link: both.link });
+    expect(await documentOf(both.link)).toEqual(document);
   },
 );
 

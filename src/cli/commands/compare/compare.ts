@@ -9,12 +9,13 @@ import { tableOf } from '#app/play/compare/table.ts';
 import { runTitles } from '#app/play/compare/titles.ts';
 import { comparisonStrings } from '#app/play/compare/strings/en.ts';
 import { time } from '#cli/arguments.ts';
-import { defineCommand, EXIT, table, writeJson, type Context } from '#cli/command.ts';
+import { defineCommand, exitCodeFor, table, writeJson } from '#cli/command.ts';
 import { unguaranteedLines } from '#cli/state-lines.ts';
 import { cli, LANGUAGE } from '#cli/strings/strings.ts';
 import { timeoutsAt } from '#app/run/timeouts.ts';
 import { warnOfTimeouts } from '#cli/diagnosis.ts';
-import { RunRecord } from '#library/record.ts';
+import type { RunDocument } from '#cli/documents.ts';
+import { isCutShort, RunRecord } from '#library/record.ts';
 import type { PropertyStates, RunReport, RunResult } from '#library/types.ts';
 import { shortName } from '#model/own-name.ts';
 import type { Millis } from '#model/protocol.ts';
@@ -26,6 +27,7 @@ interface ComparedRun
     RunReport,
     PropertyStates,
     Pick<RunResult, 'linearizable' | 'lostWrites' | 'withoutEffect'>,
+    Pick<RunDocument, 'limit'>,
     Pick<Summary, 'roundTrips' | 'responseTime' | 'withoutService'> {
   readonly title: string;
   readonly protocol: string;
@@ -52,11 +54,10 @@ export const compare = defineCommand({
   flags: COMPARE_FLAGS,
   async run({ flags, positionals }, context) {
     const { branches, until: end, leftOut, isSaved } = await runsOf(context, flags, positionals);
-    const until = await computeBoth(
-      context,
-      branches,
-      flags.until === undefined ? end : time(context, '--until', flags.until),
-    );
+    const wanted = flags.until === undefined ? end : time(context, '--until', flags.until);
+    const until = await computeBoth(branches, wanted);
+    const isCut = branches.some(({ scenario, moments }) => isCutShort(scenario, moments.at(-1)!.world, wanted));
+    if (isCut) context.warn(cli.wrong.longest(until, LIMITS.moments));
     const found: Difference[] = [];
     for await (const difference of differences(branches, until, LANGUAGE)) found.push(difference);
     const positions = mapPair(branches, (branch) => ({ branch, cursor: latestAt(branch, until) }));
@@ -68,32 +69,45 @@ export const compare = defineCommand({
         timeouts: timeoutsAt(branch, cursor),
         world: branch.moments[cursor]!.world,
       });
-    const [a, b] = mapPair(runTitles(branches, LANGUAGE), (title, side) => check(positions[side], until, title));
+    const [a, b] = mapPair(runTitles(branches, LANGUAGE), (title, side) => check(positions[side], until, title, isCut));
     const link = `#${(await encodePair(positions, until, true)).fragment}&open=none`;
     const document: CompareDocument = { until, runs: [a.run, b.run], differences: found, leftOut, link };
     if (flags.json === true) writeJson(context, document);
     else context.write(text(document, [a.summary, b.summary]));
-    return a.summary.violated.length + b.summary.violated.length > 0 ? EXIT.broken : EXIT.ok;
+    return exitCodeFor(
+      [a, b].map(({ run, summary }) => ({
+        hasFailed: summary.violated.length > 0,
+        isUndecided: run.limit !== undefined,
+      })),
+    );
   },
 });
 
 /** Simulates both runs, and returns the time that both have reached. */
-async function computeBoth(context: Context, branches: Pair<Branch>, wanted: Millis): Promise<Millis> {
+async function computeBoth(branches: Pair<Branch>, wanted: Millis): Promise<Millis> {
   let until = wanted;
   for (const branch of branches) {
     await computeUntil(branch, until);
     if (branch.moments.length > LIMITS.moments) until = Math.min(until, branch.moments.at(-1)!.world.now);
   }
-  if (until < wanted) context.warn(cli.wrong.longest(until, LIMITS.moments));
   return until;
 }
 
-/** Uses the same verdicts as `run`, which checks the whole history directly. The page does that in a worker. */
-function check(position: Position, until: Millis, title: string): { run: ComparedRun; summary: Summary } {
+/**
+ * Uses the same verdicts as `run`, which checks the whole history directly. The page does that in a worker. `isCut` is set
+ * if either run has reached the limit on events, which stops both.
+ */
+function check(
+  position: Position,
+  until: Millis,
+  title: string,
+  isCut: boolean,
+): { run: ComparedRun; summary: Summary } {
   const { plugin, scenario, moments } = position.branch;
   const record = new RunRecord(plugin, scenario);
   for (const moment of moments.slice(0, position.cursor + 1)) record.add(moment);
-  const { violated, linearizable, lostWrites, results, states } = record.verdicts();
+  if (isCut) record.markCutShort();
+  const { violated, linearizable, lostWrites, results, states, limit } = record.verdicts();
   const summary = {
     ...summaryAt(position, until),
     violated: violated.map(({ property }) => property),
@@ -106,6 +120,7 @@ function check(position: Position, until: Millis, title: string): { run: Compare
     protocol: shortName(scenario.protocol),
     events: position.cursor,
     ...states,
+    ...(limit !== null && { limit }),
     linearizable,
     lostWrites,
     roundTrips,
@@ -125,6 +140,7 @@ function text({ until, runs, differences: found, link }: CompareDocument, summar
   return [
     ...SIDES.flatMap((side) => [
       `${LETTERS[side]}  ${runs[side].title}`,
+      ...(runs[side].limit === undefined ? [] : [`   ${cli.summary.limits[runs[side].limit](until)}`]),
       ...runs[side].withoutEffect.map(({ line, why }) => `   ${strings.withoutEffect(line, why)}`),
       ...(runs[side].outcome.state === 'failed-not-guaranteed' ? [`   ${runs[side].outcome.text}`] : []),
       ...unguaranteedLines(runs[side]).map((line) => `   ${line}`),

@@ -5,8 +5,6 @@ import { withFollowingRepairs, type CastLine } from '#app/play/repeat/cast-plan.
 import { explainMiss } from '#app/play/repeat/outcome-text.ts';
 import { forProtocol } from '#app/play/compare/other-protocol.ts';
 import { startProblem } from '#app/share/start-problem.ts';
-import { secondRunInFile } from '#app/play/compare/pair-file.ts';
-import { secondRunIn } from '#app/play/compare/pair-link.ts';
 import { LETTERS, type Pair } from '#app/play/compare/pair.ts';
 import { comparisonStrings } from '#app/play/compare/strings/en.ts';
 import { replayInSlices } from '#app/run/replay-in-slices.ts';
@@ -14,16 +12,7 @@ import { chosenSettings } from '#app/share/scenario.ts';
 import { rulesIn, settingsIn, wholeNumber } from '#cli/arguments.ts';
 import { BadInput, pluginOf, type Context } from '#cli/command.ts';
 import { hideFlags, JSON_FLAG, OFF_FLAG, ON_FLAG, SET_FLAG, type FlagTable, type FlagValues } from '#cli/flags.ts';
-import {
-  requireLoaded,
-  isLink,
-  openRun,
-  openScenario,
-  textOf,
-  type Whole,
-  sourcesOfRuns,
-  warnOfOtherRuns,
-} from '#cli/input.ts';
+import { openInput, openRun, openSecondRun, type Whole, warnOfOtherRuns } from '#cli/input.ts';
 import { defaultEndOf, isOpenEnded, scenarioOf } from '#cli/commands/run.ts';
 import { baseForNewRun, baseOf, isFileOrLink } from '#cli/run-base.ts';
 import { CLUSTER_FLAGS, NETWORK_FLAGS, RUN_FLAGS } from '#cli/run-flags.ts';
@@ -40,7 +29,6 @@ import type { Millis } from '#model/protocol.ts';
 import { printPlan } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';
 import { LIMITS } from '#model/world.ts';
-import { linkInWebPage } from '#app/share/web-page.ts';
 
 export const COMPARE_FLAGS = {
   plan: { ...RUN_FLAGS.plan, about: 'the requests and faults for both runs; `leader` means each run’s own leader' },
@@ -194,13 +182,10 @@ async function savedRuns(context: Context, flags: Flags, first: string, second?:
 
 /** Returns both runs from the link or file of a comparison, and its saved time. */
 async function savedPair(context: Context, word: string): Promise<readonly [Whole, Whole, Millis]> {
-  // Standard input can be read only once.
-  const text = isLink(word) ? '' : textOf(context, word);
-  const a = await openScenario({ ...context, read: () => text }, word);
-  const link = isLink(word) ? word : linkInWebPage(text);
-  const paired = link === null ? secondRunInFile(text) : secondRunIn(link);
-  if (paired === null) throw new BadInput(cli.compare.oneRun);
-  return [a, requireLoaded(word, await paired.open(sourcesOfRuns(context))), paired.time ?? 0];
+  const { second, ...a } = await openInput(context, word);
+  if (second === undefined) throw new BadInput(cli.compare.oneRun);
+  warnOfOtherRuns(context, a);
+  return [a, await openSecondRun(context, second), second.time ?? 0];
 }
 
 async function replayed({ plugin, shared }: Pick<Whole, 'plugin' | 'shared'>): Promise<Branch> {

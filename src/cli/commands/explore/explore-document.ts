@@ -10,9 +10,9 @@ import type { Property } from '#model/property.ts';
 import { variantSetup, type Setup } from '#model/search-config.ts';
 import type { ExploreDocument } from '#cli/documents.ts';
 import { namesIn } from '#cli/state-lines.ts';
-import { exploredStates, variantNames } from '#library/explore.ts';
+import { describeLimit, exploredStates, variantNames } from '#library/explore.ts';
 import { linkOfFinding } from '#library/run.ts';
-import { EMPTY_DETAIL, withInterruption, withSearchError } from '#library/states.ts';
+import { EMPTY_DETAIL, withInterruption, withLimit, withSearchError } from '#library/states.ts';
 import type { PropertyStates } from '#library/types.ts';
 import { cli, LANGUAGE } from '#cli/strings/strings.ts';
 
@@ -37,7 +37,10 @@ export async function exploreDocument(
   const sometimes = named(({ kind }) => kind === 'sometimes') ?? Object.keys(sightings);
   const untried = always.filter((name) => !violations.some(({ property }) => property === name));
   const found = plugin === null || setup === null ? modelStates(result) : exploredStates(plugin, setup, result);
-  const states = withInterruption(withSearchError(found, result.error), end === 'stopped');
+  const states = withInterruption(
+    withSearchError(withLimit(found, describeLimit(end)), result.error),
+    end === 'stopped',
+  );
   const isSymmetric = subject.type === 'plugin' && subject.symmetric;
   return {
     subject: name,

@@ -59,7 +59,7 @@ test(
       code,
       ...out.split('\n').filter((line) => line.startsWith('not checked') || line.startsWith('symmetry')),
     ]).toEqual([
-      0,
+      4,
       'symmetry reduction is off because 9 servers are too many; states that differ only in server names were counted separately',
       'not checked, because the search does not model time: NoNeedlessElection, TimeoutSinceLeader, LeaderInReach, LeaderInTime, TransferInTime, OwnTermCommits',
       'not checked, because the search keeps no history of the clients’ operations: linearizability',

@@ -3,10 +3,16 @@ import { isCommand } from '#app/play/faults/typed-command.ts';
 import { matchName } from '#base/names.ts';
 import { MODEL_NAMES, MODEL_SIZES, type ModelName } from '#checks/explore/models/models.ts';
 import { NO_BOUNDS, type Bounds as SearchBounds, type Order } from '#checks/explore/search.ts';
-import { warnOfIgnoredFlags, type IgnoreRule } from '#cli/ignored-flags.ts';
+import { AS_FLAGS, warnOfIgnoredFlags, type IgnoreRule } from '#cli/ignored-flags.ts';
 import { Exploration, type ExploreResult } from '#hosts/explore/pool.ts';
 import type { Subject } from '#hosts/explore/wire.ts';
-import { findFailingSetup, setupOf as searchSetup, variantOf } from '#library/explore.ts';
+import {
+  findFailingSetup,
+  ignoredByProtocol,
+  searchLimits,
+  setupOf as searchSetup,
+  variantOf,
+} from '#library/explore.ts';
 import { readText } from '#library/input.ts';
 import type { ExploreOptions } from '#library/types.ts';
 import { shortName } from '#model/own-name.ts';
@@ -64,8 +70,14 @@ const FLAGS = {
     about: 'the search order: breadth (finds the shortest violation), depth or random',
   },
   workers: { value: 'N', usage: 'optional', about: 'the number of threads (default: 1)' },
-  states: { value: 'N', about: 'stops after this many states' },
-  depth: { value: 'N', about: 'the maximum number of events in a schedule' },
+  states: {
+    value: 'N',
+    about: 'stops after this many states, without a verdict (exit code 4) unless it has found a violation',
+  },
+  depth: {
+    value: 'N',
+    about: 'the maximum number of events in a schedule; if longer ones remain, there is no verdict',
+  },
   memory: { value: 'MB', about: 'the memory limit in megabytes (default: 1500)' },
   seed: { value: 'N', about: 'the seed for --order random (default: 1)' },
   all: { about: 'continues after a violation, until every property has been violated or the search is complete' },
@@ -131,11 +143,16 @@ export const explore = defineCommand({
       context.warn(strings.untimed);
     if (flags.json === true) writeJson(context, document);
     else context.write(exploreSummary(document, plugin));
-    if (result.end === 'failed') return EXIT.failure;
-    if (result.violations.length > 0) return EXIT.broken;
-    return result.end === 'stopped' ? EXIT.interrupted : EXIT.ok;
+    return exitCodeOf(result);
   },
 });
+
+function exitCodeOf({ end, violations, complete }: ExploreResult): number {
+  if (end === 'failed') return EXIT.failure;
+  if (violations.length > 0) return EXIT.broken;
+  if (end === 'stopped') return EXIT.interrupted;
+  return complete ? EXIT.ok : EXIT.undecided;
+}
 
 function modelNamed(name: string, { off, set }: Flags): ModelName | undefined {
   const model = MODEL_NAMES.find((one) => one === matchName(name, MODEL_NAMES));
@@ -144,7 +161,10 @@ function modelNamed(name: string, { off, set }: Flags): ModelName | undefined {
 }
 
 function listIgnored(subject: ProtocolPlugin | ModelName, flags: Flags): readonly IgnoreRule<Flags>[] {
-  const own = typeof subject === 'string' ? ignoredByModel(subject) : ignoredByProtocol(subject, flags);
+  const own =
+    typeof subject === 'string'
+      ? ignoredByModel(subject)
+      : ignoredByProtocol(subject, optionsOf(subject, flags), AS_FLAGS);
   return [...own, ...ignoredBySearch(flags)];
 }
 
@@ -155,25 +175,6 @@ function ignoredByModel(name: ModelName): readonly IgnoreRule<Flags>[] {
     [[...COUNTS, 'requests', 'timers', 'set', 'off', 'no-symmetry', 'goal', 'early'], true, advice],
     [['servers'], name === 'tla-paxos' || name === 'ping-pong', advice],
     [['clients'], MODEL_SIZES[name].clients === 0, advice],
-  ];
-}
-
-function ignoredByProtocol(plugin: ProtocolPlugin, flags: Flags): readonly IgnoreRule<Flags>[] {
-  const options = optionsOf(plugin, flags);
-  const countNodes = (kind: 'servers' | 'clients', wanted: number | undefined): number =>
-    searchSetup(plugin, { ...options, [kind]: wanted }).scenario[kind].length;
-  // Some protocols add nodes of their own, so a different count alone does not show that the flag is ignored.
-  const isFixed = (kind: 'servers' | 'clients'): boolean =>
-    options[kind] !== undefined &&
-    countNodes(kind, options[kind]) !== options[kind] &&
-    countNodes(kind, options[kind]) === countNodes(kind, undefined) &&
-    options[kind] !== plugin.search.usual(options.off ?? [], options.variant)[kind];
-  const { noTerms, fixedNodes, choose } = cli.ignored;
-  return [
-    // If `epochOf` takes no state, the epoch never changes.
-    [['terms'], plugin.search.epochOf.length === 0 && options.terms !== 0, noTerms],
-    [(['servers', 'clients'] as const).filter(isFixed), true, fixedNodes(shortName(plugin.protocol.name))],
-    [['requests'], options.clients === 0, choose('--clients 1')],
   ];
 }
 
@@ -234,16 +235,15 @@ function commandsIn(plugin: ProtocolPlugin, text: string): readonly string[] {
   return list;
 }
 
-/** The default memory limit for all state tables, in MB. It is below Node's own default limit. */
-const MEMORY = 1_500;
-
 function searched(subject: Subject, flags: Flags, signal: AbortSignal | undefined): Promise<ExploreResult> {
   const order = flags.order?.toLowerCase() ?? 'breadth';
   if (order !== 'breadth' && order !== 'depth' && order !== 'random') throw new BadInput(strings.noOrder(order));
   const bounds: SearchBounds = {
-    states: wholeNumber('--states', flags.states, 1) ?? NO_BOUNDS.states,
+    ...searchLimits({
+      states: wholeNumber('--states', flags.states, 1),
+      memory: wholeNumber('--memory', flags.memory, 1),
+    }),
     depth: wholeNumber('--depth', flags.depth, 1) ?? (order === 'breadth' ? NO_BOUNDS.depth : LONG),
-    bytes: (wholeNumber('--memory', flags.memory, 1) ?? MEMORY) * 1e6,
   };
   const options = {
     subject,

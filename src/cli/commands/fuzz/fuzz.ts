@@ -3,21 +3,17 @@ import { availableParallelism } from 'node:os';
 import { describeAudits } from '#app/narration/verdicts/audits.ts';
 import { violationText } from '#app/plugins/property-strings.ts';
 import { AUDIT } from '#checks/audit-requests.ts';
-import type { LineEffect } from '#checks/fuzz/tally.ts';
 import { NODE_THREW, type Verdict } from '#checks/properties.ts';
 import { fuzzerInPlace } from '#hosts/fuzz/in-place.ts';
 import type { FuzzProgress, FuzzRange } from '#hosts/fuzz/pool.ts';
-import { fuzzedStates, notGuaranteedOf, runFuzzer, shrinkViolation } from '#library/fuzz.ts';
-import { knownRules } from '#library/input.ts';
+import { describeIdleLines, fuzzedStates, notGuaranteedOf, runFuzzer, shrinkViolation } from '#library/fuzz.ts';
 import { violationOf } from '#library/result.ts';
 import { linkOfFinding, replayRun } from '#library/run.ts';
 import { withDetail, withInterruption } from '#library/states.ts';
 import type { RunResult } from '#library/types.ts';
 import { isShortName, shortName } from '#model/own-name.ts';
 import { countedNotes, type ProtocolPlugin } from '#model/plugin.ts';
-import { explainRefusal } from '#model/strings/strings.ts';
-import { printPlan } from '#model/text.ts';
-import { choicesOf, type Planned, type Trace } from '#model/trace.ts';
+import { choicesOf, type Trace } from '#model/trace.ts';
 import { rulesIn, wholeNumber } from '#cli/arguments.ts';
 import { BadInput, defineCommand, listedProtocols, pluginOf, EXIT, writeJson, type Context } from '#cli/command.ts';
 import { JSON_FLAG, OFF_FLAG, type FlagTable, type FlagValues } from '#cli/flags.ts';
@@ -87,7 +83,7 @@ export const fuzz = defineCommand({
     const interrupted = signal?.aborted === true;
     const { found, failures, error } = progress;
     for (const failure of error === null ? failures : [error]) context.warn(failure);
-    if (progress.tally.runs > 0) warnOfLinesWithoutEffect(context, shape?.plan ?? [], progress.tally.planLines);
+    for (const warning of describeIdleLines(shape?.plan ?? [], progress.tally)) context.warn(warning);
     const shrinks = flags['no-shrink'] !== true;
     const small = found && (shrinks ? await shrinkViolation(found, plugin, spawn, signal) : found.trace);
     const document = withInterruption(
@@ -103,14 +99,6 @@ export const fuzz = defineCommand({
 });
 
 type Flags = FlagValues<typeof FLAGS>;
-
-function warnOfLinesWithoutEffect(context: Context, plan: readonly Planned[], effects: readonly LineEffect[]): void {
-  const lines = plan.map((line) => printPlan([line]));
-  for (const [index, effect] of effects.entries())
-    if (effect !== 'effective')
-      context.warn(cli.ignored.idleInAllRuns(lines[index]!, explainRefusal(effect, LANGUAGE)));
-  if (effects.length < lines.length) context.warn(cli.ignored.unreachedInAllRuns(lines.slice(effects.length)));
-}
 
 async function checkDeep(plugin: ProtocolPlugin, flags: Flags): Promise<void> {
   const other = (['faults', 'every', 'plan'] as const).find((flag) => flags[flag] !== undefined);
@@ -153,7 +141,6 @@ interface Wanted {
 
 function rangeOf(flags: Flags, plugin: ProtocolPlugin): Wanted {
   const off = rulesIn(plugin, flags.off);
-  knownRules(plugin, off);
   const from = wholeNumber('--from', flags.from, 1, MOST) ?? 1;
   const seeds = wholeNumber('--seeds', flags.seeds, 1, MOST);
   if (flags.minutes !== undefined && !(Number(flags.minutes) > 0))

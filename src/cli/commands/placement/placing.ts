@@ -1,7 +1,13 @@
 /** The input handling that `place` and `move` share: the scheme, its settings, the members and the keys. */
 import { matchName } from '#base/names.ts';
-import type { IgnoreRule } from '#cli/ignored-flags.ts';
-import { schemeOf as schemeNamed, settingsOf as allSettings } from '#library/place.ts';
+import { AS_FLAGS, type IgnoreRule } from '#cli/ignored-flags.ts';
+import { strings as library } from '#library/input.ts';
+import {
+  describeUnsupported,
+  ignoresDomains,
+  schemeOf as schemeNamed,
+  settingsOf as allSettings,
+} from '#library/place.ts';
 import { readKeyList } from '#placement/key-list.ts';
 import type { Member, Scheme, Settings } from '#placement/placement.ts';
 import { SCHEMES } from '#placement/schemes/schemes.ts';
@@ -84,16 +90,14 @@ export function ignoredInPlacing(
   replicas: number | null,
 ): readonly IgnoreRule<PlacingFlags>[] {
   return [
-    // In Kafka, racks also decide which broker leads a partition.
-    [['racks', 'zones'], (replicas ?? 1) === 1 && scheme.id !== 'kafka', cli.ignored.add('--replicas 3')],
-    [['hash'], 'hash' in settingsIn(scheme.settings, set), cli.ignored.overriddenBy('--set hash')],
+    [['racks', 'zones'], ignoresDomains(scheme, replicas), cli.ignored.add('--replicas 3')],
+    [['hash'], 'hash' in settingsIn(scheme.settings, set), library.ignored.overriddenBy('--set hash')],
   ];
 }
 
 /** Warns about weights or replicas that the scheme ignores. */
 export function warnAbout(context: Context, scheme: Scheme, members: readonly Member[], replicas: number | null): void {
-  if (!scheme.weights && members.some(({ weight }) => weight !== 1)) context.warn(cli.place.noWeights(scheme.id));
-  if (scheme.singleCopy && (replicas ?? 1) > 1) context.warn(cli.place.noReplicas(scheme.id));
+  for (const warning of describeUnsupported(scheme, members, replicas, AS_FLAGS)) context.warn(warning);
 }
 
 /** Numbers for both nodes and keys are probably the positions of an exercise. */

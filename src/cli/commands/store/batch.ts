@@ -76,7 +76,7 @@ function variantsOf({ measurable }: ProtocolPlugin, start: Start | undefined): R
 interface Output {
   readonly document: object;
   readonly expectations: readonly CheckedExpectation[];
-  readonly passed: boolean;
+  readonly hasFailed: boolean;
   readonly text: () => string;
   readonly csv: () => string;
 }
@@ -92,7 +92,7 @@ export async function printBatch(
   const results = new Map<MeasuredRun, LinkedResult>();
   for (const run of runs) results.set(run, await linkedResult(plugin, run));
   const resultOf = (run: MeasuredRun) => results.get(run)!;
-  const { document, expectations, passed, ...formats } =
+  const { document, expectations, hasFailed, ...formats } =
     batch.points === null
       ? checklistOutput(plugin, batch, runs[0]!.setup, checklistResult(plugin, runs, resultOf))
       : sweepOutput(plugin, batch, sweepResult(batch.points, runs, resultOf));
@@ -105,7 +105,7 @@ export async function printBatch(
     writeCsv({ context, remarks: remarks.map((line) => line.trimEnd()) }, formats.csv(), noted);
   } else if (flags.json === true) writeJson(context, { ...document, expectations });
   else context.write(formats.text());
-  if (!passed || missed.length > 0) return EXIT.broken;
+  if (hasFailed || missed.length > 0) return EXIT.broken;
   return exitCodeOf(batch.points === null ? all.slice(0, 1) : all);
 }
 
@@ -132,7 +132,7 @@ function sweepOutput(plugin: ProtocolPlugin, batch: Batch, sweep: SweepResult<Li
   return {
     document: sweep,
     expectations,
-    passed: true,
+    hasFailed: false,
     text: () => sweepText(plugin, sweep.points, named, expectations),
     csv: () => csv([[...heads, 'wrongAnswers', 'overloaded', 'stopped', 'outcome'], ...runs.map(rowOf)]),
   };
@@ -145,7 +145,7 @@ function checklistOutput(
   { scenario }: MeasuredSetup,
   checklist: ChecklistResult<LinkedResult>,
 ): Output {
-  const { items, run, passed } = checklist;
+  const { items, run } = checklist;
   const main: NamedResult = { name: strings.checklist.mainRun, result: run };
   const all = [main, ...items.flatMap(({ id, runs }) => runs.map((result) => ({ name: id, result })))];
   const expectations = batch.expectations.flatMap((one) =>
@@ -155,7 +155,8 @@ function checklistOutput(
   return {
     document: checklist,
     expectations,
-    passed,
+    hasFailed:
+      items.some(({ state }) => state === 'failed') || all.some(({ result }) => result.outcome.state === 'violated'),
     text: () => checklistText(plugin, scenario, checklist, expectations),
     csv: () => csv([heads, ...items.map((item) => heads.map((head) => item[head]))]),
   };

@@ -19,7 +19,7 @@ import type { PluginSource, ProtocolPlugin } from '#model/plugin.ts';
 import type { Scenario } from '#model/trace.ts';
 import type { Moment } from '#model/world.ts';
 import { singleArgument } from '#cli/arguments.ts';
-import { BadInput, defineCommand, EXIT, writeJson, writeJsonList, type Context } from '#cli/command.ts';
+import { BadInput, defineCommand, exitCodeFor, writeJson, writeJsonList, type Context } from '#cli/command.ts';
 import { drawMermaid, drawSvg } from './diagrams.ts';
 import { logsAt, printForeignTrace } from './foreign-trace.ts';
 import { filesInFolder, isLink, openRun, textOf } from '#cli/input.ts';
@@ -74,7 +74,7 @@ export const trace = defineCommand({
     const differed = loadError?.kind === 'differs' || loadError?.kind === 'ended-early';
     if (loadError !== null && !differed) throw badInputOf(loadError);
     const run = runOf(plugin, scenario, moments, LANGUAGE);
-    const { states, violated } = verdictsOf(plugin, scenario, moments);
+    const { states, violated, limit } = verdictsOf(plugin, scenario, moments);
     let lines: Iterable<string>;
     if (name === 'svg') lines = await drawSvg(context, replayToBranch(plugin, replayed), flags.rounds);
     else if (name === 'mermaid') lines = await drawMermaid(run, replayToBranch(plugin, replayed), flags.rounds);
@@ -87,9 +87,10 @@ export const trace = defineCommand({
     } else {
       writeJson(context, { protocol: shortName(scenario.protocol), format: name, text: [...lines].join('\n') });
     }
+    if (limit !== null) context.warn(cli.summary.limits.history());
     for (const lack of lacksOf(name, run)) context.warn(lack);
     if (loadError !== null) context.warn(explain(loadError, LANGUAGE));
-    return differed || violated.length > 0 ? EXIT.broken : EXIT.ok;
+    return exitCodeFor([{ hasFailed: differed || violated.length > 0, isUndecided: limit !== null }]);
   },
 });
 

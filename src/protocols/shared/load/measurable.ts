@@ -72,8 +72,13 @@ function totalAt(schedules: readonly Schedule[], at: number): Omit<LoadSummary, 
 
 const STEADY: { readonly [key: string]: Plain } = { loop: 'open', rampUp: 0, burstRate: 0 };
 
+function setsLoad(line: Planned): boolean {
+  const command = loadCommandIn(line);
+  return command !== null && !('uri' in command);
+}
+
 function atRate(scenario: Scenario, rate: number): Scenario {
-  const plan = scenario.plan.filter((line) => line[0] === 0 && loadCommandIn(line) === null);
+  const plan = scenario.plan.filter((line) => !setsLoad(line));
   return { ...scenario, config: { ...scenario.config, ...STEADY, rate }, plan };
 }
 
@@ -94,7 +99,7 @@ export function queueModelOf(
   if (serviceMs === 0 || servers === 0) return null;
   const applies: { readonly [caveat in TheoryCaveat]?: boolean } = {
     arrivals: config.arrivals !== 'poisson',
-    'unequal-servers': atRate(scenario, 0).plan.length > 0,
+    'unequal-servers': scenario.plan.some((line) => loadCommandIn(line) === null),
     'queue-policy': config.queueLimit > 0 || config.queueOrder !== 'fifo' || config.dropExpired,
     retries: config.clientRetries > 0,
     approximation: workers > 1 && serviceDistribution !== 'exponential',

@@ -11,6 +11,7 @@ import { BadInput, type Context } from '#cli/command.ts';
 import { warnOfIgnoredFlags } from '#cli/ignored-flags.ts';
 import { fileProblem } from '#cli/input.ts';
 import { checkOutputs } from '#cli/outputs.ts';
+import { strings as library } from '#library/input.ts';
 import { cli } from '#cli/strings/strings.ts';
 import { MOST_PROGRAMS } from '#protocols/attached/node/names.ts';
 import { runTests } from './test-mode.ts';
@@ -79,8 +80,8 @@ export async function runMaelstromTest(
   checkOutputs(context, flags, { others: command });
   warnOfIgnoredFlags<Flags & TestFlags>(context, typed, [
     ...ignoredBySetup(checked),
-    [['nodes', 'node', 'nodes-file'], 'node-count' in typed, cli.ignored.overriddenBy('--node-count')],
-    [['shrink'], 'no-shrink' in typed, cli.ignored.overriddenBy('--no-shrink')],
+    [['nodes', 'node', 'nodes-file'], 'node-count' in typed, library.ignored.overriddenBy('--node-count')],
+    [['shrink'], 'no-shrink' in typed, library.ignored.overriddenBy('--no-shrink')],
   ]);
   const store = flags.logs === undefined ? createStore(context, String(checked.scenario.config['workload'])) : null;
   const setup = store === null ? checked : await setupOf({ ...flags, logs: store.logs }, command, context, 'maelstrom');
