@@ -85,6 +85,14 @@ describe('run', () => {
     expect(await outlineOf((await lab([...save, '--title', 'T'], form)).out)).toEqual(['T', ['start: Mine']]);
   });
 
+  test.each([
+    ['traffic', '1s request c1 traffic 200ms; 2s cut n2>n1'],
+    ['hundreds of rounds', Array.from({ length: 120 }, (_, i) => `${1000 + 200 * i}ms write x = ${i}`).join('; ')],
+  ])('finds a moment for the end remark of a plan with %s', { tags: 'slow' }, async (_, plan) => {
+    const { err, out } = await lab(['run', 'raft', '--servers', '3', '--plan', `${plan}; end remark Done.`, '--json']);
+    expect([err, JSON.parse(out).remarks]).toEqual(['', ['end: Done.']]);
+  });
+
   test('warns of a remark that has no moment', async () => {
     const { err } = await lab(['run', 'in.lab.json'], { ...TWO_RUNS, remarks: ['60s: Late', 'soon: Early'], next: [] });
     expect(err).toContain('the remark "Late" has no moment, because the run has no round at “60s”');

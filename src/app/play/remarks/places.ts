@@ -10,6 +10,7 @@ import { playOn } from '#app/run/simulate.ts';
 import { parseWhere } from '#app/share/remark-lines.ts';
 import { cachedPerObject } from '#base/maps.ts';
 import { FIXED_LANGUAGE } from '#model/language.ts';
+import { AFTER_PLAN_MS } from '#model/plan-lines.ts';
 import type { Round } from '#model/story/story.ts';
 
 /** A run that has more rounds than this after an event counts as endless, as it is under traffic. */
@@ -64,7 +65,7 @@ export async function findPlace(branch: Branch, text: string): Promise<Place | n
       return event && ((await findConclusion(branch, event.to)) ?? event);
     }
     case 'end':
-      return findConclusion(branch, afterLastAction(branch));
+      return (await findConclusion(branch, afterLastAction(branch))) ?? findEndOfLongRun(branch);
     case 'time': {
       const reading = await readingOf(branch, FIXED_LANGUAGE);
       let round = reading.after(branch, 0);
@@ -72,6 +73,15 @@ export async function findPlace(branch: Branch, text: string): Promise<Place | n
       return round && placeAt(branch, round.to);
     }
   }
+}
+
+/** The conclusion of a plan with many rounds. If they never end, as under traffic, it is the last round soon after the plan. */
+async function findEndOfLongRun(branch: Branch): Promise<Place | null> {
+  const until = Math.max(branch.scenario.plan.at(-1)?.[0] ?? 0, branch.script.at(-1)?.[1] ?? 0) + AFTER_PLAN_MS;
+  const last = lastEventOf(branch);
+  const seq = playOn(branch, until, last).moments.findLastIndex(({ world }) => world.now <= until && world.seq <= last);
+  const round = (await readingOf(branch, FIXED_LANGUAGE)).latest(branch, seq)?.round;
+  return (await findConclusion(branch, seq)) ?? placeAt(branch, round?.to ?? 0);
 }
 
 export function afterLastAction({ script }: Branch): number {
@@ -94,7 +104,8 @@ export async function findConclusion(branch: Branch, seq: number): Promise<Place
   const [reading, played] = action === Infinity ? [whole, branch] : [whole.copy(), cutAfter(branch, action)];
   const last = [...roundsAfter(reading, played, seq)].at(-1) ?? reading.latest(played, seq)?.round;
   const told = last?.to ?? startOf(branch).to;
-  if (told > action || reading.after(played, told) !== null || placeAt(branch, told) === null) return null;
+  // A reading looks only a limited way beyond the branch, so the branch is played to the last round first.
+  if (told > action || placeAt(branch, told) === null || reading.after(played, told) !== null) return null;
   const settled = (await conclusionsOf(whole)).settle(played, told);
   const acted = (branch.script.findLast(([after]) => after < seq)?.[0] ?? -1) + 1;
   return placeAt(branch, Math.min(action, Math.max(acted, settled)), 'conclusion');

@@ -2,7 +2,7 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { Lab } from '#app/lab.ts';
 import { readingTime } from '#app/learn/guide/pace.ts';
-import { handoutOf, runOnScreen } from '#app/play/handout.ts';
+import { handoutOf, runOnScreen, type Remark } from '#app/play/handout.ts';
 import { stepsOf } from '#app/play/repeat/step-list.ts';
 import { controllerOf } from '#app/play/stepping/controller.ts';
 import { sharedRun } from '#app/site/address/address.ts';
@@ -80,6 +80,16 @@ test('a press waits for a run that is opening, and impatient presses skip no rem
   const lab = await openForm({ ...TWO_RUNS, next: [{ protocol: 'raft', remarks: ['event 20: A.', 'end: B.'] }] });
   await Promise.all([goToRun(lab, 1), goOn(lab), goOn(lab), goOn(lab)]);
   expect(remarkOnScreen(lab)).toBe('A.');
+});
+
+test('under traffic, which never concludes, an end remark is at the last round within 5 s of the plan', async () => {
+  const plan = ['1s request c1 traffic 200ms', '2s crash leader'];
+  const lab = await openForm({ protocol: 'raft', plan, remarks: ['end: Done.'] });
+  const [{ place }] = (await remarksOf(lab)) as [Remark];
+  expect(place?.at).toBeGreaterThan(6_500);
+  expect(place?.at).toBeLessThanOrEqual(7_000);
+  await goOn(lab);
+  expect(remarkOnScreen(lab)).toBe('Done.');
 });
 
 test('a press during the movement finishes it instead of skipping its remark', async () => {
