@@ -14,6 +14,17 @@ const button = (page: Page, name: string) => page.getByRole('button', { name, ex
 
 const linkTo = async (form: object): Promise<string> => `#${(await linkToHandout(await handoutFrom(form))).fragment}`;
 
+test('a story that the user has changed does not begin with its description', async ({ lab, page }) => {
+  await lab.open('#/raft/election-and-write');
+  const description = page.locator('[data-line=hint]', { hasText: 'Three servers elect a leader' });
+  await expect(description).toBeVisible();
+  await lab.goOn();
+  await page.evaluate(() => window.lab.choose({ type: 'crash', node: 'n1' }));
+  await page.keyboard.press('Home');
+  await expect(lab.sentence).toHaveText('The run begins.');
+  await expect(description).toHaveCount(0);
+});
+
 test('an author writes about two runs, reloads, and reads the result', async ({ lab, page }) => {
   await lab.open('#/raft/election-and-write');
   await lab.fromMenu('menuitem', 'Add a remark');
