@@ -40,6 +40,8 @@ export interface Statement extends Explained {
   readonly about?: readonly string[];
   /** Marks a blockage that only a repair can end. It is always shown, and as `blocked` it leads even if the run is cut short. */
   readonly isLasting?: boolean;
+  /** It is shown however little room there is. */
+  readonly isEssential?: true;
   /** It says that data is missing from a server that should have it. */
   readonly isWarning?: boolean;
   /** Marks a loss that lasts until a client resolves it. Once it has been told, it yields the headline. */
@@ -122,6 +124,8 @@ export interface WriteStatus extends Pick<Statement, 'isWarning'> {
   readonly isFinal?: boolean;
   /** The client's response has told it of the loss. */
   readonly isKnown?: boolean;
+  /** Its sentence gives no cause, so the lab adds one if a majority was missing. */
+  readonly isUnexplained?: boolean;
   /** No sentence mentions it, because a violation already says all that is known. */
   readonly isUntold?: boolean;
   /** Set if the write was lost although it was committed. */
@@ -168,6 +172,13 @@ export interface Answer extends Omit<Statement, 'rank'> {
 export const hasSucceeded = (fate: WriteFate): boolean =>
   fate === 'committed' || fate === 'stored' || fate === 'overwritten';
 
+/** Servers of which a request needs a majority. */
+export interface Voters {
+  readonly nodes: readonly NodeId[];
+  /** The servers that can gather that majority, if they are not the voters themselves. */
+  readonly proposers?: readonly NodeId[];
+}
+
 export interface Summary {
   /** The first of the highest rank becomes the headline. */
   readonly statements: readonly Statement[];
@@ -186,6 +197,8 @@ export interface Summary {
   readonly answer?: (asked: AskedQuestion) => Answer | null;
   /** Null if no server has accepted the write. Without it and `nameOf`, the lab says what each client received. */
   readonly statusOf?: ((write: Write) => WriteStatus | null) | undefined;
+  /** The majorities that a command needs in `world`, as far as they are certain. The lab tells if one was missing. */
+  readonly votersFor?: (command: Plain, world: World) => readonly Voters[];
 }
 
 /** By a property's name, what its failure means in plain words. Each function takes the failure's parameters. */
@@ -229,10 +242,7 @@ export interface Conclusion extends Explained, Required<Pick<Summary, 'details' 
   readonly text: string;
   readonly rank: Rank;
   /** What the headline leaves out, with the most important first. */
-  readonly facts: readonly (Pick<Statement, 'rank' | 'text' | 'kind'> & {
-    /** The headline would mislead without it, so it is shown however little room there is. */
-    readonly isEssential?: true;
-  })[];
+  readonly facts: readonly Pick<Statement, 'rank' | 'text' | 'kind' | 'isEssential'>[];
   /** The event that it describes. */
   readonly event: number;
   /** The full account of the writes or clients, and the checker's verdict, whatever the headline says. */

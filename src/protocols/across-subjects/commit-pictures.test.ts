@@ -87,7 +87,7 @@ describe.each([
       expect(screen.names[0]).toBe('c1’s transaction #1');
       expect([screen.bars[0]![3], screen.server('n4').outcome]).toEqual(['committed', 'commit']);
     }
-    expect(headline()).toMatch(/^The earlier transaction is committed/);
+    expect(headline()).toMatch(/^The transaction \(x = 1, y = 2, z = 3\) is committed/);
   });
 
   test('a lock wait shows the holder too, and locks and clients have their transaction’s colour', async () => {

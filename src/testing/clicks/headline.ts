@@ -83,6 +83,14 @@ const CLAIMS: readonly (readonly [RegExp, (run: Run, ...parts: string[]) => bool
     ({ world, servers }) =>
       servers.some((node) => servers.some((other) => other !== node && !canTalk(world, node, other))),
   ],
+  [
+    /only (\d) of (\d) servers w\w+ running/,
+    ({ past, servers }, count, size) =>
+      servers.length === Number(size) &&
+      past.some(
+        ({ now, nodes }) => now > 0 && servers.filter((id) => nodes[id]!.status === 'up').length === Number(count),
+      ),
+  ],
   [/\w = (\w+) (?:is committed|are committed|survive)/, wasCommitted],
   [
     /\w = (\w+) (?:is|are|was|were) (?:lost(?!,? because n\d was)|still open|never)/,
@@ -156,7 +164,10 @@ const CLAIMS: readonly (readonly [RegExp, (run: Run, ...parts: string[]) => bool
         servers.some((node) => stores(world, node, key, value) || mentions(diskOf(world, node).hints, value)),
       ),
   ],
-  [/(n\d) keeps a hint(?: for|, because) (n\d)/, ({ world }, node, home) => mentions(diskOf(world, node).hints, home)],
+  [
+    /(n\d) keeps a hint(?: of \w+)?(?: for|, because) (n\d)/,
+    ({ world }, node, home) => mentions(diskOf(world, node).hints, home),
+  ],
 ];
 
 /** What is wrong with the way in which a leg ends. The presses are counted from the last action, planned or not. */

@@ -32,7 +32,10 @@ const CLAIMS = {
     },
   ],
   // If all members accepted writes, the sentence would not list them.
-  writers: [/writes through ([^.]+) can succeed, because/g, (ring, nodes) => countIn(nodes) < membersOf(ring).length],
+  writers: [
+    /writes to \w+ through ([^.]+) can succeed, because/g,
+    (ring, nodes) => countIn(nodes) < membersOf(ring).length,
+  ],
   holders: [
     /(\w+) = \w+ (?:is on (?:all \d replicas: |both replicas: |its only replica, )?|has \d live cop\w+, on )(n\d(?:(?:, | and )n\d)*)/g,
     (ring, key, nodes) => namesIn(nodes).join() === rowsWith(ring, key, LIVE).join(),
@@ -50,6 +53,10 @@ const CLAIMS = {
     (ring, keys, all, copies = '0') =>
       ring.columns.length === Number(all) &&
       liveCounts(ring).filter((count) => count === Number(copies)).length === Number(keys),
+  ],
+  scarce: [
+    /[Tt]he key (\w+) has (?:only (\d)|no live copy)/g,
+    (ring, key, copies = '0') => rowsWith(ring, key, LIVE).length === Number(copies),
   ],
   complete: [/Every key has (?:its|only) (\d)/g, (ring, count) => Math.min(...liveCounts(ring)) === Number(count)],
   // A version that is only in a hint, or on a stopped server, has that mark instead.

@@ -57,5 +57,5 @@ export async function choicesOf(lab: Lab, step: string): Promise<readonly Choice
     const packets = world.packets.filter(({ from, to }) => `${from}>${to}` === link);
     return (packets.find(({ held }) => held) ?? packets.at(-1)!).id;
   };
-  return [parse(step.replace(/n\d>n\d$/, messageOn))];
+  return [parse(step.replace(/[nc]\d>n\d$/, messageOn))];
 }

@@ -25,6 +25,7 @@ export function fileStoreConcluder(language: Language): Concluder {
       const [state] = files as [Statement];
       return {
         statements: [...tellLatestAction(end, language), ...files],
+        votersFor: () => [{ nodes: end.observed.layout.metadataNodes }],
         suggestions: suggestForFiles(end, language),
         answer: ({ asksAbout }) =>
           asksAbout === 'recovery' && state.rank !== 'detail'

@@ -10,6 +10,7 @@ import {
   type Statement,
   type Suggestion,
   type Summary,
+  type Voters,
 } from '#model/story/conclusion.ts';
 import type { Language } from '#model/language.ts';
 import type { NodeId, Plain } from '#model/protocol.ts';
@@ -38,7 +39,7 @@ import { harmStrings } from '#protocols/shared/kit/strings/en-harms.ts';
 import { memoryOf } from '#protocols/shared/kit/verify/records.ts';
 import { causeOfSecondValue } from './causes.ts';
 import type { PaxosExpectation } from './outlook.ts';
-import { recordOf } from './scene.ts';
+import { recordOf, usesMajorities } from './scene.ts';
 
 type End = EndOfRun<State, Message, Durable, PaxosObserved>;
 
@@ -67,7 +68,7 @@ export function paxosConcluder(language: Language): Concluder {
       OneVote: harms.OneValuePerBallot,
       MsgInv: harms.AccInv,
     }),
-    summarise: (end) => summarise(end, language),
+    summarise: (end) => ({ ...summarise(end, language), votersFor: () => votersIn(end) }),
   });
 }
 
@@ -152,6 +153,14 @@ function summarise(end: End, language: Language): Summary {
     ],
     statusOf: writeStatuses(end, values, language),
   };
+}
+
+function votersIn({ scenario, observed }: End): readonly Voters[] {
+  const { roles } = observed;
+  // A server that knows the chosen value responds on its own.
+  if (chosenValues(observed).length > 0) return [];
+  if (roles == null || !usesMajorities(roles) || !keepsRules(scenario, 'back-off')) return [];
+  return [{ nodes: roles.acceptors, proposers: roles.proposers }];
 }
 
 /** Who first heard of an earlier choice after the latest repair. Unless a proposal has lost, `tellChoice` says who knows. */

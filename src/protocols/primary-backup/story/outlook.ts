@@ -106,7 +106,10 @@ function automaticFailover(situation: Situation, primaries: Nodes): Predictions 
   const organiser = findOrganiser(situation);
   if (organiser === undefined) {
     const hasMonitor = policy.monitor !== null && world.nodes[policy.monitor]!.status === 'up';
-    const text = strings.noFailover(hasMonitor ? null : policy.monitor, policy.quorum);
+    const text =
+      policy.failover === 'election'
+        ? strings.noElection(policy.quorum, policy.members.length)
+        : strings.noFailover(hasMonitor ? null : policy.monitor, policy.quorum);
     return primaries.length > 0 ? [] : [{ text, isHalt: true, expects: { kind: 'unwritable' } }];
   }
   const nodes = contactsOf(world, organiser, namesOf(runningAs(world, 'replica')));

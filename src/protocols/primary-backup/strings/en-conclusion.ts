@@ -41,6 +41,8 @@ export const failoverStrings = defineStrings('primary-backup-conclusion', {
     /** `monitor` is set if it has stopped. */
     noFailover: (monitor: NodeId | null, quorum: number) =>
       `Clients cannot write: no primary is running, and a failover needs ${monitor === null ? quantity(quorum, 'reachable replica') : `the monitor ${monitor}`}.`,
+    noElection: (need: number, size: number) =>
+      `Clients cannot write: no primary is running, and an election needs a majority (${need} of ${size}).`,
     failsOver: (nodes: Nodes, monitor: NodeId | null) =>
       monitor === null
         ? `${nodeList(nodes)} can elect a new primary.`

@@ -101,7 +101,7 @@ async function outlookAfter(
 }
 
 test.each([
-  ['0ms crash n3', 'The key x belongs on n3, n4 and n5. New writes can succeed'],
+  ['0ms crash n3', 'The key x belongs on n3, n4 and n5. New writes to x can succeed'],
   ['500ms crash n2', 'The key x belongs'],
   ['400ms request c1 get swan / 500ms crash n4', 'The key swan belongs'],
   ['161ms crash n3,n4,n5', 'none of which is running. No running server has x = 1.'],
@@ -109,11 +109,11 @@ test.each([
   ['105ms crash n1', 'c1 never resends a write, so this one will time out.'],
   [
     '161ms partition n2,n6,c1 | n1,n3,n4,n5,n7,n8',
-    'c1 can reach no server that has x = 1. New writes through n2 cannot get W = 2 copies',
+    'c1 can reach no server that has x = 1. New writes to x through n2 cannot get W = 2 copies',
   ],
   [
     '400ms crash n3 / 450ms request c1>n1 remove n3 / 600ms crash n4',
-    'belongs on n4, n5 and n1. New writes can succeed',
+    'belongs on n4, n5 and n1. New writes to x can succeed',
   ],
 ])('in the first story, the outlook after "%s" says "%s"', async (lines, text) => {
   expect(await outlookAfter('clockwise-write', lines)).toContain(text);
@@ -122,8 +122,8 @@ test.each([
 test.each([
   ['111ms crash n6', 'n6 cannot finish joining until it runs again.'],
   ['111ms crash n3', 'n6 needs keys from n3, which it cannot reach.'],
-  ['0ms crash n2 / 200ms crash n4', 'The key elk belongs on n6. New writes can succeed'],
-  ['0ms partition n2 | n1,n3,n4,n5,n6,c1 / 200ms crash n4', 'New writes through n1, n3, n5 or n6 can succeed'],
+  ['0ms crash n2 / 200ms crash n4', 'The key elk belongs on n6. New writes to elk can succeed'],
+  ['0ms partition n2 | n1,n3,n4,n5,n6,c1 / 200ms crash n4', 'New writes to elk through n1, n3, n5 or n6 can succeed'],
   ['0ms crash n2 / 200ms restart n2', 'n2 has not yet heard of the latest change'],
 ])('when a server joins, the outlook after "%s" says "%s"', async (lines, text) => {
   expect(await outlookAfter('add-a-server', lines)).toContain(text);
@@ -133,7 +133,7 @@ test.each([{ failover: false }, { retryAfter: 200 }])(
   'with %o, only writes through a replica are promised',
   async (config) => {
     expect(await outlookAfter('clockwise-write', '0ms crash n3', config)).toContain(
-      'writes through n4 or n5 can succeed',
+      'writes to x through n4 or n5 can succeed',
     );
   },
 );

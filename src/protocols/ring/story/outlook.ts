@@ -154,8 +154,9 @@ function writePredictions(
   if (able.length > 0)
     predictions.push({
       text: hasWarned
-        ? strings.canWriteThrough(able)
+        ? strings.canWriteThrough(key, able)
         : strings.canWrite(
+            key,
             unlessAll(able, situation),
             need,
             able.some((node) => needsFallbacks(node, situation)),
@@ -170,9 +171,14 @@ function writePredictions(
 }
 
 function failingWrites(situation: Situation, nodes: Nodes, strings: RingStoryStrings): Prediction<RingExpectation> {
+  const isHalt = isHalted(situation);
   return {
-    text: strings.cannotWrite(unlessAll(nodes, situation), quorumOf(situation.env, 'put')),
-    isHalt: isHalted(situation),
+    text: strings.cannotWrite(
+      isHalt ? null : situation.key,
+      unlessAll(nodes, situation),
+      quorumOf(situation.env, 'put'),
+    ),
+    isHalt,
     expects: { kind: 'no-writes', key: situation.key, nodes },
   };
 }

@@ -36,6 +36,7 @@ interface Placement {
   readonly named?: readonly NodeId[];
 }
 
+const namesOf = (keys: readonly CountedKey[]): readonly string[] => keys.map(({ key }) => key);
 const distinct = (nodes: readonly NodeId[]): readonly NodeId[] => [...new Set(nodes)].toSorted();
 
 export function tellPlacement(
@@ -91,9 +92,10 @@ function tellFault(
   cutOff: readonly NodeId[],
   language: Language,
 ): Sentences | null {
-  const keysOn = (nodes: readonly NodeId[]): number =>
-    census.filter(({ cells }) => nodes.some((node) => cells[node]?.isStored)).length;
-  if (keysOn(cutOff) > 0) return { text: strings.cutOffWith(cutOff, keysOn(cutOff), census.length), about: cutOff };
+  const keysOn = (nodes: readonly NodeId[]): readonly string[] =>
+    namesOf(census.filter(({ cells }) => nodes.some((node) => cells[node]?.isStored)));
+  if (keysOn(cutOff).length > 0)
+    return { text: strings.cutOffWith(cutOff, keysOn(cutOff), census.length), about: cutOff };
   const moments = end.moments as readonly RingMoment[];
   const wasStopped = (node: NodeId): boolean => stopOf(moments[focus.faultSeq]!.world, node) !== null;
   const back = runningAmong(end.world, Object.keys(ring)).filter(wasStopped);
@@ -102,7 +104,7 @@ function tellFault(
   const from = Math.max(focus.faultSeq, latestChange?.seq ?? 0);
   const text = tellCatchUp(moments, from, language);
   if (text !== null) return { text };
-  return keysOn(back) > 0 ? { text: strings.back(back, keysOn(back)) } : null;
+  return keysOn(back).length > 0 ? { text: strings.back(back, keysOn(back).length) } : null;
 }
 
 /** Counts the keys that only cut-off or stopped servers store, if a cut-off server has one of them. */
@@ -111,22 +113,23 @@ function tellUnreachable({ contents, census, strings }: Survey, cutOff: readonly
   const running = runningAmong(world, Object.keys(ring));
   const others = running.filter((node) => !cutOff.includes(node) && statusOf(ring, node) !== 'gone');
   const reachable = new Set(others.flatMap((node) => contactsOf(world, node, running)));
-  const places = census
-    .map(({ cells }) => Object.keys(cells).filter((node) => cells[node]!.isStored || cells[node]!.home !== undefined))
-    .filter((nodes) => nodes.length > 0 && !nodes.some((node) => reachable.has(node)));
-  const away = distinct(places.flat());
+  const placesOf = ({ cells }: CountedKey): readonly NodeId[] =>
+    Object.keys(cells).filter((node) => cells[node]!.isStored || cells[node]!.home !== undefined);
+  const keys = census.filter((key) => placesOf(key).length > 0 && !placesOf(key).some((node) => reachable.has(node)));
+  const away = distinct(keys.flatMap(placesOf));
   const having = (stop: ReturnType<typeof stopOf>): readonly NodeId[] =>
     away.filter((node) => stopOf(world, node) === stop);
   if (others.length === 0 || having(null).length === 0) return null;
   const servers = { 'cut off': having(null), down: having('down'), paused: having('paused') };
-  return { text: strings.unreachable(servers, places.length, census.length), about: [...away, 'unreachable'] };
+  return { text: strings.unreachable(servers, namesOf(keys), census.length), about: [...away, 'unreachable'] };
 }
 
 /** A key is lost once it is on no disk and in no message. */
 function tellLoss({ contents: { world }, census, short, strings }: Survey): Sentences | null {
   const kept = new Set([...keysIn(world), ...deliveriesIn(world).map(({ key }) => key)]);
-  const lost = short.filter(({ key }) => !kept.has(key)).length;
-  return lost === 0 ? null : { kind: 'lost', text: strings.keysLost(lost, census.length, short.length - lost) };
+  const lost = namesOf(short).filter((key) => !kept.has(key));
+  const others = namesOf(short).filter((key) => kept.has(key));
+  return lost.length === 0 ? null : { kind: 'lost', text: strings.keysLost(lost, census.length, others) };
 }
 
 /** Hints show that the copies are missing because writes could not cross a partition, from either side. */
@@ -136,8 +139,8 @@ function tellMissedWrites(survey: Survey, lacking: readonly NodeId[], cutOff: re
     short,
     contents: { world, ring },
   } = survey;
-  const hinted = hintedFor(survey, lacking).length;
-  if (hinted === 0) return null;
+  const hinted = namesOf(hintedFor(survey, lacking));
+  if (hinted.length === 0) return null;
   const shortage = shortageOf(survey);
   // "No live copy" would sound like data loss for a key that is kept as a hint.
   const isKept = short.every(hasSource);
@@ -157,14 +160,14 @@ function tellWait(survey: Survey, stopped: readonly NodeId[]): Pick<Sentences, '
   const { contents, strings } = survey;
   const hinted = hintedFor(survey, stopped);
   if (hinted.some(({ key }) => key !== contents.observed.latestKey))
-    return { sequel: strings.hintsWait(hinted.length) };
+    return { sequel: strings.hintsWait(namesOf(hinted)) };
   return contents.change === null ? { sequel: strings.stillOnRing(stopped) } : {};
 }
 
 function shortageOf({ census, short }: Survey): Shortage {
   const fewest = Math.min(...short.map(({ live }) => live));
-  const keys = short.filter(({ live }) => live === fewest).length;
-  return { keys, all: census.length, fewest, others: short.length - keys };
+  const keys = namesOf(short.filter(({ live }) => live === fewest));
+  return { keys, all: census.length, fewest, others: namesOf(short.filter(({ live }) => live > fewest)) };
 }
 
 /** Whether every copy that is missing is one that this change has assigned to a running server. */

@@ -59,7 +59,7 @@ export function tellMissedQuorum(
   if (failure === undefined || notes.some(({ note }) => note === 'write-done')) return [];
   const { nodes, needs } = failure.with as NoteParams['gives-up' | 'read-failed'];
   if (failure.note === 'read-failed') {
-    const text = strings.readFailed(client, failure.node, nodes.length, needs);
+    const text = strings.readFailed(client, keyOf(command)!, failure.node, nodes.length, needs);
     return returned?.outcome === 'fail' ? [{ rank: 'result', about: [op], text }] : [];
   }
   const isLatest = Math.max(faultSeq, recoverySeq) < failure.world.seq;

@@ -52,11 +52,12 @@ export function tellVersions(
     return behind.length === 0 ? strings.upToDate(name, replicas) : strings.behind(name, current, behind);
   };
   const hints = [...disks].flatMap(([node, disk]) =>
-    Object.entries(disk.hints).flatMap(([home, slots]) =>
-      valueAt(slots, key) !== undefined ? [strings.keepsHint(node, home, current.includes(home))] : [],
-    ),
+    Object.entries(disk.hints).flatMap(([home, slots]) => (valueAt(slots, key) !== undefined ? [{ node, home }] : [])),
   );
-  const [text, ...rest] = joinIfShort([tellCopies(), ...hints]);
+  const tellHints = (name: string | null): readonly string[] =>
+    hints.map(({ node, home }) => strings.keepsHint(node, name, home, current.includes(home)));
+  const [text, ...apart] = joinIfShort([tellCopies(), ...tellHints(null)]);
+  const rest = tellHints(key).slice(hints.length - apart.length);
   const isNewest = new Set(newest);
   const writes = end.operations.filter(
     ({ op, returned }) => isNewest.has(op) && returned !== null && returned.outcome !== 'fail',

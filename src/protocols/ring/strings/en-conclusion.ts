@@ -7,9 +7,15 @@ import { withCause } from '#model/wording.ts';
 
 type Nodes = readonly NodeId[];
 type Writes = readonly string[];
+type Keys = readonly string[];
 
-/** Of `all` keys, `keys` have the `fewest` copies. The `others` have more than that, but still too few. */
-export type Shortage = { readonly [count in 'keys' | 'all' | 'fewest' | 'others']: number };
+/** Of `all` keys, `keys` have the `fewest` copies. The `others` have more than that, but also lack some. */
+export interface Shortage {
+  readonly keys: Keys;
+  readonly all: number;
+  readonly fewest: number;
+  readonly others: Keys;
+}
 
 type Away = { readonly [status in 'cut off' | 'down' | 'paused']: Nodes };
 
@@ -18,8 +24,12 @@ export type RepairWay = keyof typeof REPAIR_WAYS;
 
 const share = (keys: number, all: number): string =>
   all > 1 ? `${keys} of ${all} keys` : keys === 1 ? 'the key' : 'no key';
-const moreLacking = (keys: number): string =>
-  keys === 0 ? '' : `, and ${keys} more ${plural(keys, 'has', 'have')} too few`;
+/** One key is named, and several are counted. */
+const someOf = (keys: Keys, all: number): string =>
+  keys.length === 1 ? `the key ${keys[0]}` : share(keys.length, all);
+const keyCount = (keys: Keys): string => (keys.length === 1 ? keys[0]! : quantity(keys.length, 'key'));
+const moreLacking = (keys: Keys): string =>
+  keys.length === 0 ? '' : `, and ${keys.length === 1 ? `${keys[0]} is` : `${keys.length} more are`} under-replicated`;
 const copyCount = (count: number, kind = ''): string => quantity(count, `${kind}copy`, `${kind}copies`);
 const itsCopies = (count: number, all: number): string => `${count < all ? `${count} of ` : ''}its ${copyCount(all)}`;
 const onDisks = (nodes: Nodes): string =>
@@ -27,7 +37,7 @@ const onDisks = (nodes: Nodes): string =>
 const butNotOn = (nodes: Nodes): string => (nodes.length === 0 ? '' : `, but not on ${nodeList(nodes, 'or')}`);
 
 function shortageText({ keys, all, fewest, others }: Shortage, kind: string): string {
-  return `${share(keys, all)} ${plural(keys, 'has', 'have')} ${fewest === 0 ? 'no live copy' : `only ${copyCount(fewest, kind)}`}${moreLacking(others)}`;
+  return `${someOf(keys, all)} ${plural(keys.length, 'has', 'have')} ${fewest === 0 ? 'no live copy' : `only ${copyCount(fewest, kind)}`}${moreLacking(others)}`;
 }
 
 const en = {
@@ -50,22 +60,22 @@ const en = {
   complete: (copies: number) => `Every key has its ${copies} copies.`,
   tooFewServers: (copies: number, wanted: number) =>
     `Every key has only ${copyCount(copies)}, because there are too few servers for ${wanted}.`,
-  short: (shortage: Shortage) => `${shortageText(shortage, 'live ')}.`,
+  short: (shortage: Shortage) => `${capitalise(shortageText(shortage, 'live '))}.`,
   removedShort: (node: NodeId, shortage: Shortage) => `${node} was removed, so ${shortageText(shortage, '')}.`,
   stopped: (nodes: Nodes, status: 'down' | 'paused', shortage: Shortage) =>
     `${does(nodes, 'is', 'are')} ${status}, so ${shortageText(shortage, 'live ')}.`,
   cutOffShort: (nodes: Nodes, shortage: Shortage) =>
     `${does(nodes, 'is', 'are')} cut off, and ${shortageText(shortage, 'live ')}.`,
-  splitWithHints: (cutOff: Nodes, keys: number) =>
-    `${cutOff.length === 0 ? 'The network is split' : `${does(cutOff, 'is', 'are')} cut off`}, and the missed writes to ${quantity(keys, 'key')} are kept as hints.`,
-  cutOffWith: (nodes: Nodes, keys: number, all: number) =>
-    `${does(nodes, 'is', 'are')} cut off, with copies of ${share(keys, all)}.`,
-  unreachable: (away: Away, keys: number, all: number) =>
-    `${joinList(Object.entries(away).flatMap(([status, nodes]) => (nodes.length === 0 ? [] : `${does(nodes, 'is', 'are')} ${status}`)))}, so the other servers cannot reach ${share(keys, all)}.`,
+  splitWithHints: (cutOff: Nodes, keys: Keys) =>
+    `${cutOff.length === 0 ? 'The network is split' : `${does(cutOff, 'is', 'are')} cut off`}, and the missed writes to ${keyCount(keys)} are kept as hints.`,
+  cutOffWith: (nodes: Nodes, keys: Keys, all: number) =>
+    `${does(nodes, 'is', 'are')} cut off, with copies of ${someOf(keys, all)}.`,
+  unreachable: (away: Away, keys: Keys, all: number) =>
+    `${joinList(Object.entries(away).flatMap(([status, nodes]) => (nodes.length === 0 ? [] : `${does(nodes, 'is', 'are')} ${status}`)))}, so the other servers cannot reach ${someOf(keys, all)}.`,
   stillOnRing: (nodes: Nodes) => `No key moves, because ${does(nodes, 'is', 'are')} still on the ring.`,
-  hintsWait: (keys: number) => `Other servers keep the missed writes to ${quantity(keys, 'key')} as hints.`,
-  keysLost: (keys: number, all: number, others: number) =>
-    `${share(keys, all)} ${plural(keys, 'is', 'are')} lost, with no copy on any disk${moreLacking(others)}.`,
+  hintsWait: (keys: Keys) => `Other servers keep the missed writes to ${keyCount(keys)} as hints.`,
+  keysLost: (keys: Keys, all: number, others: Keys) =>
+    `${capitalise(someOf(keys, all))} ${plural(keys.length, 'is', 'are')} lost, with no copy on any disk${moreLacking(others)}.`,
   back: (nodes: Nodes, keys: number) =>
     `${does(nodes, 'is', 'are')} back, and ${plural(nodes.length, 'its', 'their')} ${quantity(keys, 'key')} ${plural(keys, 'is', 'are')} up to date.`,
   backOutside: (node: NodeId) => `${node} is running again, but it stays off the ring until it is added.`,
@@ -94,12 +104,13 @@ const en = {
     current.length === 0
       ? `${version} is on none of its replicas.`
       : `${version} is on ${nodeList(current)}${butNotOn(behind)}.`,
-  keepsHint: (node: NodeId, home: NodeId, hasCopy: boolean) =>
-    `${node} keeps a hint${hasCopy ? `, because ${home}’s copy was not confirmed` : ` for ${home}`}.`,
+  /** `key` is null if the same statement has named it. */
+  keepsHint: (node: NodeId, key: string | null, home: NodeId, hasCopy: boolean) =>
+    `${node} keeps a hint${key === null ? '' : ` of ${key}`}${hasCopy ? `, because ${home}’s copy was not confirmed` : ` for ${home}`}.`,
   conflict: (key: string, values: readonly string[], isCauseKnown: boolean) =>
     `${shortList(values.map((value) => `${key} = ${value}`))} conflict${isCauseKnown ? `, because each was written without having read the ${values.length === 2 ? 'other' : 'others'}` : ''}.`,
-  readFailed: (client: NodeId, node: NodeId, count: number, needs: number) =>
-    `${client}’s read failed, because ${node} got ${count} of the R = ${needs} responses that it needs.`,
+  readFailed: (client: NodeId, key: string, node: NodeId, count: number, needs: number) =>
+    `${client}’s read of ${key} failed, because ${node} got ${count} of the R = ${needs} responses that it needs.`,
   writeUnconfirmed: (client: NodeId, key: string, needs: number) =>
     `${client}’s write to ${key} missed its quorum: fewer than W = ${needs} replicas confirmed it.`,
   succeeded: (client: NodeId) => `${client}’s write succeeded all the same.`,

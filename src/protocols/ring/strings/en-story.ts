@@ -237,9 +237,9 @@ const membership = {
     `${client} learns that ${node} ${op === 'remove' ? 'has been removed' : `has begun to ${op}`}.`,
 };
 
-/** `through` lists the servers to which clients send them, or is null for all that are running. */
-const newWrites = (through: Nodes | null): string =>
-  through === null ? 'New writes' : `New writes through ${nodeList(through, 'or')}`;
+/** `key` is null for every key. `through` lists the servers to which clients send them, or is null for all that are running. */
+const newWrites = (key: string | null, through: Nodes | null): string =>
+  `New writes${key === null ? '' : ` to ${key}`}${through === null ? '' : ` through ${nodeList(through, 'or')}`}`;
 
 const outlook = {
   belongsOn: (key: string, replicas: Nodes, areAllStopped: boolean) =>
@@ -258,11 +258,11 @@ const outlook = {
   owesKeysTo: (node: NodeId, heirs: Nodes) =>
     `To finish leaving, ${node} must hand keys to ${nodeList(heirs)}, which it cannot reach.`,
   haveOlderRing: (nodes: Nodes) => `${does(nodes, 'has', 'have')} not yet heard of the latest change to the ring.`,
-  canWrite: (through: Nodes | null, need: number, needsFallbacks: boolean) =>
-    `${newWrites(through)} can succeed, because ${needsFallbacks ? 'fallback servers count towards' : 'they reach enough replicas for'} W = ${need}.`,
-  canWriteThrough: (nodes: Nodes) => `${newWrites(nodes)} can succeed.`,
-  cannotWrite: (through: Nodes | null, need: number) =>
-    `${newWrites(through)} cannot get ${copies(need)}, so they time out.`,
+  canWrite: (key: string, through: Nodes | null, need: number, needsFallbacks: boolean) =>
+    `${newWrites(key, through)} can succeed, because ${needsFallbacks ? 'fallback servers count towards' : 'they reach enough replicas for'} W = ${need}.`,
+  canWriteThrough: (key: string, nodes: Nodes) => `${newWrites(key, nodes)} can succeed.`,
+  cannotWrite: (key: string | null, through: Nodes | null, need: number) =>
+    `${newWrites(key, through)} cannot get ${copies(need)}, so they time out.`,
   mayConflict: 'The copies may then get conflicting versions.',
   cannotRead: (key: string, need: number) => `New reads of ${key} cannot get ${responses(need)}, so they fail.`,
   willHandOff: (nodes: Nodes, homes: Nodes) =>

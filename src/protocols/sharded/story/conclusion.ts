@@ -9,9 +9,10 @@ import {
   type EndOfRun,
   type Statement,
   type Summary,
+  type Voters,
 } from '#model/story/conclusion.ts';
 import type { Language } from '#model/language.ts';
-import type { OpId } from '#model/protocol.ts';
+import type { OpId, Plain } from '#model/protocol.ts';
 import { commandText } from '#model/strings/en-phrases.ts';
 import { identify } from '#model/wording.ts';
 import { commandsAfter } from '#protocols/raft/verify/group.ts';
@@ -23,15 +24,16 @@ import {
   shardedSpec,
 } from '#protocols/sharded/node/commands.ts';
 import { statusOf } from '#protocols/sharded/node/group-log.ts';
-import { CONTROLLER, liveShards, ownerOf, shardOf } from '#protocols/sharded/node/layout.ts';
+import { CONTROLLER, liveShards, membersOf, ownerOf, shardOf } from '#protocols/sharded/node/layout.ts';
 import { shortTid } from '#protocols/sharded/node/log-text.ts';
 import { keysIn } from '#protocols/sharded/node/machine.ts';
 import { commandOf } from '#protocols/sharded/node/state.ts';
 import type { ClientCommand, Durable, Message, Replica, RequestId, State } from '#protocols/sharded/node/state.ts';
 import { availabilityStrings } from '#protocols/sharded/strings/en-conclusion.ts';
 import { committedConfig, groupMachines, holdersOf, type ShardedObserved } from '#protocols/sharded/verify/observer.ts';
-import { leaderIn } from '#protocols/sharded/verify/records.ts';
+import { envIn, leaderIn } from '#protocols/sharded/verify/records.ts';
 import { tellStopped } from '#protocols/shared/kit/story/conclusion.ts';
+import { keepsRules } from '#protocols/shared/kit/story/conditions.ts';
 import { serverConclusionStrings } from '#protocols/shared/kit/strings/en-conclusion.ts';
 import { diskOf, memoryOf } from '#protocols/shared/kit/verify/records.ts';
 import { isTransaction } from '#protocols/shared/transactions/node/operations.ts';
@@ -95,6 +97,7 @@ function summarise(end: End, language: Language): Summary {
     ],
     stuck: [],
     statusOf: writeStatuses(end, language),
+    votersFor: (command) => votersFor(end, command),
     suggestions:
       node === null
         ? []
@@ -105,6 +108,19 @@ function summarise(end: End, language: Language): Summary {
       return kind === 'crash' ? (obstacles[0] ?? ranked('answer', available)[0] ?? null) : null;
     },
   };
+}
+
+/** The groups that own the command's keys. After a move, others may have owned them at the time of the request. */
+function votersFor({ world, scenario, observed }: End, command: Plain): readonly Voters[] {
+  const [env, config] = [envIn(world), committedConfig(observed)];
+  if (env === null || config === null || !isClientCommand(command) || !keepsRules(scenario)) return [];
+  const { machine } = observed.groups[CONTROLLER]!;
+  const configs = machine.kind === 'controller' ? machine.configs : [];
+  return keysIn(command).flatMap((key) => {
+    const owner = ownerOf(config, key);
+    const hasMoved = configs.some((one) => (ownerOf(one, key) ?? owner) !== owner);
+    return owner === null || hasMoved ? [] : [{ nodes: membersOf(env, owner) }];
+  });
 }
 
 /** Whether the user's last request began after every fault, and has succeeded. A move can still be stuck after that. */
@@ -218,6 +234,6 @@ function writeStatuses(end: End, language: Language): Summary['statusOf'] {
     if (undecided.includes(op)) return { fate: 'open', servers: [], say: strings.inDoubt };
     if (unapplied.includes(op)) return { fate: 'open', servers: [], say: strings.notExecuted };
     // The lab keeps it open while the client may retry, or a copy of its request is in flight.
-    return { fate: 'lost', servers: [], say: strings.neverExecuted };
+    return { fate: 'lost', servers: [], say: strings.neverExecuted, isUnexplained: true };
   };
 }

@@ -2,10 +2,11 @@
 import type { EndOfRun } from '#model/story/conclusion.ts';
 import type { Language } from '#model/language.ts';
 import type { NodeId } from '#model/protocol.ts';
-import { isLinkOpen } from '#model/reach.ts';
+import { contactsOf, isLinkOpen } from '#model/reach.ts';
 import type { World } from '#model/world.ts';
 import { operationOf } from '#protocols/shared/transactions/node/placement.ts';
 import { claimsOf } from '#protocols/shared/kit/verify/claims.ts';
+import { acceptorQuorum, acceptorsIn, booleanSetting } from '#protocols/two-phase/node/settings.ts';
 import type { Durable, Message, Nodes, State } from '#protocols/two-phase/node/state.ts';
 import { commitConclusionStrings } from '#protocols/shared/transactions/strings/en-conclusion.ts';
 import { canTalk, stateOf } from '#protocols/two-phase/verify/doubt.ts';
@@ -92,6 +93,7 @@ export function absenceOf(world: World, node: NodeId, asker: NodeId): 'down' | '
 export function causeOfBlocking(end: End, transaction: Begun, blocked: Nodes, language: Language): string | null {
   const { causes } = commitConclusionStrings[language];
   const { coordinator } = transaction;
+  if (lacksAcceptors(end.world, blocked)) return causes.noAcceptors;
   const { status } = end.world.nodes[coordinator]!;
   if (status === 'down')
     return causes.crashed(
@@ -100,6 +102,13 @@ export function causeOfBlocking(end: End, transaction: Begun, blocked: Nodes, la
     );
   if (status === 'paused') return causes.paused(coordinator);
   return blocked.some((node) => canTalk(end.world, node, coordinator)) ? null : causes.unreachable(coordinator);
+}
+
+/** In Paxos Commit, a majority of the acceptors could decide without the coordinator. */
+function lacksAcceptors(world: World, blocked: Nodes): boolean {
+  const { env } = stateOf(world, blocked[0]!);
+  if (!booleanSetting(env, 'paxosCommit')) return false;
+  return blocked.every((node) => contactsOf(world, node, acceptorsIn(env)).length < acceptorQuorum(env));
 }
 
 export function causeOfSplit(end: End, transaction: Begun, language: Language): string | null {

@@ -22,7 +22,7 @@ function operation(command: string, outcome: Outcome | null, result: Plain = nul
 
 function account(statusOf: Summary['statusOf'], operations: readonly Operation[], moments = idle.moments): string[] {
   const summary = { statements: [], statusOf };
-  return accountForWrites(voice, concluder, summary, operations, moments).lines.map(
+  return accountForWrites(voice, concluder, summary, { scenario: idle.scenario, operations, moments }).lines.map(
     ({ kind, text }) => `${kind}: ${text}`,
   );
 }

@@ -75,7 +75,9 @@ function tellResult(
   const account = accounts.find(({ operation }) => operation === request);
   const result =
     summary.statements.find(({ about }) => about?.includes(request.op)) ??
-    (account === undefined ? tellRequest(voice, branch, end, request) : writeStatements(voice, [account], request)[0]!);
+    (account === undefined
+      ? tellRequest(voice, branch, end, summary, request)
+      : writeStatements(voice, [account], request)[0]!);
   if (asksAbout === undefined) return result;
   if (asksAbout === 'staleness') return { ...result, reply: findStale(voice, branch, request) === null ? 'no' : 'yes' };
   const reply = replyAboutSuccess(account?.write.fate, request.returned?.outcome);

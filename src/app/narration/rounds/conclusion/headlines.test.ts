@@ -155,7 +155,9 @@ test('a split transaction leads, even after a later read', async () => {
     { ...scenario, plan, config: { ...scenario.config, cooperative: false } },
     9_000,
   );
-  expect(ending.text).toBe('n2 and n4 committed a transaction that n3 aborted, because n1 lost its log.');
+  expect(ending.text).toBe(
+    'n2 and n4 committed the transaction (x = 1, y = 2, z = 3) that n3 aborted, because n1 lost its log.',
+  );
   expect(ending.lines.at(-1)!.text).not.toContain('blocked');
 });
 
@@ -186,7 +188,7 @@ test.each([
   ['refused-append', raft, 'n3 could depose a healthy leader, because a message from n1 did not reset its timer.'],
   ['mixed-ballots', paxos, 'n7 treated tea as chosen, although no quorum had accepted it in that ballot.'],
   ['serve-unready', ring, 'A read could miss an acknowledged write to w, because too few of its new replicas had it.'],
-  ['deadlock', twoPhase, 'The last transaction is aborted, because n2 waited too long for a lock.'],
+  ['deadlock', twoPhase, 'The transaction (transfer y x 1) is aborted, because n2 waited too long for a lock.'],
   ['locks-lost', twoPhase, 'Others could overwrite x, because a prepared transaction no longer had its lock.'],
   ['late-vote-broken', twoPhase, 'n1 committed a transaction that n2, n3 and n4 aborted.'],
   ['plain-vectors', ring, 'A read of x missed an acknowledged write, although R + W > N.'],
@@ -293,5 +295,5 @@ test('on the ring, the end of a fault leads with what became of the server or it
 
 test('a removal counts the copies of a single key too', async () => {
   const crashed = carryOn(await playStory('ring', 'replicas-down'), 'crash n3');
-  expect(headlineOf(clickCard(crashed, 'n3', 'remove'))).toBe('n3 was removed, so the key has only 2 copies.');
+  expect(headlineOf(clickCard(crashed, 'n3', 'remove'))).toBe('n3 was removed, so the key x has only 2 copies.');
 });

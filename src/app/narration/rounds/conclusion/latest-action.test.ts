@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import { conclusionsOf, readingOf } from '#app/narration/rounds/stops.ts';
 import { finaleAt } from '#app/play/stepping/experiments.ts';
+import { items } from '#base/sequence.ts';
 import type { Conclusion } from '#model/story/conclusion.ts';
 import { parse, parsePlan } from '#model/text.ts';
 import raft from '#protocols/raft/index.ts';
@@ -10,6 +11,7 @@ import { finaleOf } from '#testing/clicks/experiments.ts';
 import { FIRST_SCENARIOS, playStory, STORIES } from '#testing/clicks/inspect.ts';
 import { act } from '#testing/clicks/visit.ts';
 import { ALL_ROUNDS, runExperiment } from '#testing/narration/experiment.ts';
+import { findDeadEnd } from './request-path.ts';
 
 /** Takes each action at the conclusion of the one before it, starting from the subject's first story. */
 async function concludeAfter(protocol: string, actions: string, story?: string): Promise<Conclusion> {
@@ -81,7 +83,7 @@ test.each([
 test.each([
   ['ring', RING_CONFLICT, /^x = 2 and x = 3 conflict/],
   ['ring', `${RING_CONFLICT}; heal; request c1>n2 put x 4 blind`, /^x = 2, x = 3 and x = 4 conflict/],
-  ['zab', 'crash n1; crash n2; request c1 put x 9; request c1 put x 9', /^x = 9 was never received/],
+  ['zab', 'crash n1; crash n2; request c1 put x 9; request c1 put x 9', /^x = 9 was never accepted/],
 ])('in %s, a new loss leads after “%s”', async (protocol, actions, headline) => {
   expect((await concludeAfter(protocol, actions)).text).toMatch(headline);
 });
@@ -95,8 +97,11 @@ test.each([
 });
 
 test('a handshake with a server that is down is not taken for the request', async () => {
-  const { text } = await concludeAfter('zab', 'crash n1; crash n3; request c1>n2 put x 9');
-  expect(text).toBe('x = 9 was never accepted: n2 refused the request. c1 got no result.');
+  let leg = await playStory('zab', 'epoch-and-write', { giveUpAfter: 2_000 });
+  for (const line of ['crash n1', 'crash n3', 'request c1>n2 put x 9'])
+    leg = act(leg, finaleOf(leg).conclusion.event, [parse(line)]);
+  const { moments, histories } = leg.branch;
+  expect(findDeadEnd(items(histories.at(-1)!.operations).at(-1)!, moments)).toEqual({ server: 'n2', kind: 'refused' });
 });
 
 test('after a repair, Paxos says who has learned the value', async () => {

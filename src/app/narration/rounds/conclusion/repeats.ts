@@ -7,15 +7,15 @@ import type { Moment } from '#model/world.ts';
 import { requestIn } from './request-path.ts';
 import type { Account } from './writes.ts';
 
-/** The operations for which a server has handled two copies of one request. A client's retry is a different request. */
-function duplicatedIn(moments: readonly Moment[]): ReadonlySet<OpId> {
+/** By operation, the last event in which a server handled another copy of one request. A retry is a different request. */
+function duplicatedIn(moments: readonly Moment[]): ReadonlyMap<OpId, number> {
   const handled = new Set<string>();
-  const duplicated = new Set<OpId>();
-  for (const { node, packet } of moments) {
+  const duplicated = new Map<OpId, number>();
+  for (const { node, packet, world } of moments) {
     const op = node === null || packet === null ? null : requestIn(packet);
     if (op === null) continue;
     const request = `${op} ${packet!.seq} ${node}`;
-    if (handled.has(request)) duplicated.add(op);
+    if (handled.has(request)) duplicated.set(op, world.seq);
     handled.add(request);
   }
   return duplicated;
@@ -30,6 +30,9 @@ export function tellRepeats({ language }: Voice, accounts: readonly Account[], e
   if (last === undefined) return [];
   const strings = conclusionStrings[language];
   const text = strings.appliedAgain(last.name, last.executions!, all.length - 1);
+  // A duplicate that came before the user's last request belongs to an earlier experiment.
+  if (duplicated.get(last.write.op)! < (end.lastRequest?.invoked.seq ?? 0))
+    return [{ rank: 'state', kind: 'failure', text }];
   const lacksSessions = end.scenario.config['sessions'] === false;
   return [{ rank: 'loss', kind: 'failure', text, ...(lacksSessions && { sequel: strings.sessionsPrevent }) }];
 }

@@ -3,14 +3,22 @@ import type { Branch } from '#app/run/branch.ts';
 import { conclusionStrings } from '#app/narration/rounds/strings/en-conclusion.ts';
 import type { Voice } from '#app/narration/rounds/voice.ts';
 import { isMadeUp } from '#app/narration/rounds/made-up-value.ts';
+import { withFullStop } from '#base/prose.ts';
 import { PROMISES } from '#checks/properties.ts';
 import type { StaleRead } from '#checks/stale-reads.ts';
 import { keyValueAccesses } from '#model/story/accesses.ts';
-import { requestInFocus, type EndOfRun, type FailedProperty, type Statement } from '#model/story/conclusion.ts';
+import {
+  requestInFocus,
+  type EndOfRun,
+  type FailedProperty,
+  type Statement,
+  type Summary,
+} from '#model/story/conclusion.ts';
 import { serverOf, type Operation } from '#model/operation.ts';
 import { resultText } from '#model/result.ts';
 import { keyReadBy } from '#model/strings/en-phrases.ts';
 import { clientLines, obstacleTo } from './clients.ts';
+import { findMissingMajority } from './majority.ts';
 import { findRefusal } from './request-path.ts';
 
 /** Proving that a read is stale takes a pass over the history, so only the latest reads are examined. */
@@ -25,6 +33,7 @@ export function requestStatements(
   voice: Voice,
   branch: Branch,
   end: EndOfRun,
+  summary: Summary,
   topics: ReadonlySet<string>,
 ): readonly Statement[] {
   const { operations, lastRequest } = end;
@@ -32,19 +41,33 @@ export function requestStatements(
   const stale = reads.slice(-MOST_READS).findLast((read) => findStale(voice, branch, read) !== null);
   const inFocus = requestInFocus(end);
   const isWorthTelling =
-    inFocus !== undefined && (reads.includes(inFocus) || findRefusal(voice, inFocus) !== undefined);
+    inFocus !== undefined &&
+    (reads.includes(inFocus) ||
+      findRefusal(voice, inFocus) !== undefined ||
+      findMissingMajority(end, summary, inFocus) !== null);
   const last = lastRequest ?? (isWorthTelling ? inFocus : undefined);
   return [...new Set([stale, last])].flatMap((one) =>
-    one === undefined || topics.has(one.op) ? [] : [tellRequest(voice, branch, end, one)],
+    one === undefined || topics.has(one.op) ? [] : [tellRequest(voice, branch, end, summary, one)],
   );
 }
 
-export function tellRequest(voice: Voice, branch: Branch, end: EndOfRun, operation: Operation): Statement {
+export function tellRequest(
+  voice: Voice,
+  branch: Branch,
+  end: EndOfRun,
+  summary: Summary,
+  operation: Operation,
+): Statement {
   const strings = conclusionStrings[voice.language];
   const { commands } = voice.plugin;
   const { op, client, returned } = operation;
   const key = keyReadBy(commands.print(operation.command));
   const plain = { rank: 'state', kind: 'clients', about: [op] } as const;
+  const missing = findRefusal(voice, operation) === undefined ? findMissingMajority(end, summary, operation) : null;
+  if (missing !== null) {
+    const start = strings.unserved(client, commands.print(operation.command), returned?.outcome === 'fail');
+    return { rank: 'result', kind: 'lost', about: [op], text: withFullStop(strings.withoutMajority(start, missing)) };
+  }
   if (key === null || returned?.outcome !== 'ok') return { ...plain, text: tellOutcome(voice, end, operation) };
   const [access] = (voice.roundTable?.accesses ?? keyValueAccesses)(operation.command, returned.result, op);
   const found = access?.kind === 'read' ? access.values : [returned.result];

@@ -121,7 +121,7 @@ test('a write that is stored only as hints can still be repaired', async () => {
     playOn('450ms partition n1,n2 | n3,n4,n5,n6,n7,n8 / 500ms request c1>n1 put x 2', {}, 2_000),
   );
   expect(text).toContain('x = 2 is on none of its replicas.');
-  for (const replica of ['n3', 'n4', 'n5']) expect(text).toContain(`keeps a hint for ${replica}.`);
+  for (const hint of ['for n3', 'of x for n4', 'of x for n5']) expect(text).toContain(`keeps a hint ${hint}.`);
   expect(text).toContain('n1 and n2 are cut off.');
   expect(text).not.toMatch(/lost|no live copy|cannot/);
 });

@@ -6,6 +6,10 @@ import { timeoutsAt } from '#app/run/timeouts.ts';
 import { raisedTimes } from '#model/changed-settings.ts';
 import type { Conclusion, EndOfRun, Summary } from '#model/story/conclusion.ts';
 import { SETTING_KEYS } from '#model/setting-names.ts';
+import { settingTitles } from '#model/setting-titles.ts';
+
+/** Only these can be called the request's time limit. Any other needs its name, such as that of a wait for a lock. */
+const CLIENT_LIMITS = ['giveUpAfter', 'retryAfter'];
 
 /**
  * These facts follow all others, because a fault that explains a failure matters more than the timer that ended the wait.
@@ -28,9 +32,9 @@ export function tellTimeouts(
     const { op, limits } = group[0]!;
     const only = group.length === 1 ? operations.find((one) => one.op === op) : undefined;
     const reason =
-      settingNames === null
+      settingNames === null && limits.every(({ key }) => CLIENT_LIMITS.includes(key))
         ? strings.limits(limits.map(({ value }) => value))
-        : strings.namedLimits(limits, settingNames);
+        : strings.namedLimits(limits, settingNames ?? settingTitles(plugin, language));
     const text =
       only === undefined
         ? strings.severalTimedOut(group.length, reason)

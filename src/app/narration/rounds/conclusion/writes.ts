@@ -4,11 +4,12 @@ import type { Voice } from '#app/narration/rounds/voice.ts';
 import { displayWidth } from '#base/display-width.ts';
 import { joinSentences, withFullStop } from '#base/prose.ts';
 import type { Operation } from '#checks/history.ts';
-import { hasSucceeded, WIDEST_HEADLINE } from '#model/story/conclusion.ts';
+import { hasSucceeded, RANKS, WIDEST_HEADLINE } from '#model/story/conclusion.ts';
 import type {
   ConcludedWrite,
   Concluder,
   ConclusionLine,
+  EndOfRun,
   Rank,
   Statement,
   Summary,
@@ -17,9 +18,11 @@ import type {
 import type { NodeId, Outcome } from '#model/protocol.ts';
 import type { Moment } from '#model/world.ts';
 import { countEach, isAwaited, obstacleTo } from './clients.ts';
+import { findMissingMajority } from './majority.ts';
 import { findDeadEnd, findRefusal, hasAvoidedRetry, requestIn } from './request-path.ts';
 
 type Knowledge = keyof ConclusionStrings['knowledge'];
+type Run = Pick<EndOfRun, 'scenario' | 'moments' | 'operations'>;
 
 export interface Account extends Pick<
   WriteStatus,
@@ -33,15 +36,17 @@ export interface Account extends Pick<
 
 /** A line has room for this many sentences. The writes of earlier ones are only counted. */
 const MOST_SENTENCES = 4;
+/** A phone has room for this many sentences about failed writes. Writes that failed in the same way share one. */
+const MOST_ESSENTIAL_FAILURES = 2;
 
 export function accountForWrites(
   voice: Voice,
   concluder: Concluder,
-  { statusOf }: Summary,
-  operations: readonly Operation[],
-  moments: readonly Moment[],
+  summary: Summary,
+  end: Run,
 ): { readonly accounts: readonly Account[]; readonly lines: readonly ConclusionLine[] } {
   const strings = conclusionStrings[voice.language];
+  const { operations, moments } = end;
   const received = new Set(
     moments.flatMap(({ packet, node }, seq) =>
       packet !== null && node === packet.to && moments[seq - 1]!.world.nodes[node]!.status === 'up'
@@ -58,14 +63,15 @@ export function accountForWrites(
     const told = returned?.outcome ?? null;
     const hasReachedServer = received.has(op);
     const isWaiting = isAwaited(operation, moments);
-    const found: WriteStatus = statusOf?.({ op, command: operation.command, told, hasReachedServer }) ?? {
+    const found: WriteStatus = summary.statusOf?.({ op, command: operation.command, told, hasReachedServer }) ?? {
       fate: 'never-received',
       servers: [],
       say: hasReachedServer
         ? (writes) => tellUnaccepted(voice, writes, operation, moments)
         : (writes) => strings.neverReceived(writes, obstacleTo(operation, moments)),
     };
-    const status = withRetries(found, inFlight.get(op), isWaiting, strings);
+    const explained = withMissingMajority(voice, end, summary, operation, found);
+    const status = withRetries(explained, inFlight.get(op), isWaiting, strings);
     const { fate, servers } = status;
     const isAbandoned = fate === 'never-received' && hasReachedServer && hasAvoidedRetry(operation, moments);
     const knowledge = isWaiting ? 'waiting' : isAbandoned ? 'abandoned' : knowledgeOf(status, told);
@@ -92,6 +98,22 @@ function tellUnaccepted(
   return refusal === undefined
     ? strings.neverAccepted(writes, findDeadEnd(operation, moments))
     : strings.writeRefused(writes, refusal);
+}
+
+/** Without a majority, it does not matter what became of the client's last attempt. */
+function withMissingMajority(
+  voice: Voice,
+  end: Run,
+  summary: Summary,
+  operation: Operation,
+  status: WriteStatus,
+): WriteStatus {
+  const isUnaccepted = status.fate === 'never-received' && findRefusal(voice, operation) === undefined;
+  const missing = isUnaccepted || status.isUnexplained ? findMissingMajority(end, summary, operation) : null;
+  if (missing === null) return status;
+  const strings = conclusionStrings[voice.language];
+  const start = isUnaccepted ? strings.unaccepted : status.say;
+  return { ...status, say: (writes) => strings.withoutMajority(start(writes), missing) };
 }
 
 /** A write stays open while its request can still arrive. `to` is the server to which a copy is in flight. */
@@ -186,6 +208,29 @@ export function writeStatements(
       .toReversed()
       .map((group) => tellGroup(group, rank, conclusionStrings[language]));
   });
+}
+
+/** A write that is committed has not failed, even if its client gave up. */
+function hasFailed({ write: { fate, told }, harm }: Account): boolean {
+  if (harm !== undefined || fate === 'lost' || fate === 'never-received') return true;
+  return fate !== 'committed' && (told === 'fail' || told === 'unknown');
+}
+
+/** Makes the most important statement about each of the latest lost or failed writes essential. */
+export function markFailedWrites(
+  statements: readonly Statement[],
+  accounts: readonly Account[],
+  { background }: EndOfRun,
+): readonly Statement[] {
+  const visible = statements
+    .filter(({ rank }) => rank !== 'detail')
+    .toSorted((a, b) => RANKS.indexOf(a.rank) - RANKS.indexOf(b.rank));
+  const telling = accounts
+    .filter((account) => hasFailed(account) && !background.has(account.write.op))
+    .toReversed()
+    .flatMap(({ write }) => visible.find(({ about }) => about?.includes(write.op)) ?? []);
+  const essential = [...new Set(telling)].slice(0, MOST_ESSENTIAL_FAILURES);
+  return statements.map((one) => (essential.includes(one) ? { ...one, isEssential: true } : one));
 }
 
 function describe(accounts: readonly Account[], strings: ConclusionStrings): string {

@@ -28,6 +28,12 @@ export interface DeadEnd {
   readonly kind: Obstacle['kind'] | 'dropped' | 'reset' | 'refused' | 'redirect' | 'busy';
 }
 
+/** Why a request had no majority. `names` are the voters, or null if those are all the servers. */
+export type MissingMajority =
+  | { readonly kind: 'stopped'; readonly running: number; readonly size: number; readonly names: Nodes | null }
+  | { readonly kind: 'split'; readonly size: number; readonly names: Nodes | null }
+  | { readonly kind: 'minority'; readonly client: NodeId; readonly reached: Nodes };
+
 export interface ToldRead {
   readonly client: NodeId;
   readonly server: NodeId | null;
@@ -44,6 +50,16 @@ function deadEndText({ server, kind }: DeadEnd): string {
   if (kind === 'dropped') return `the request was lost on its way to ${server}`;
   if (kind !== 'redirect' && kind !== 'busy') return `the request was sent on to ${which({ server, kind })}`;
   return `the last server that was asked, ${server}, was not ${kind === 'busy' ? 'ready' : 'the leader'}`;
+}
+
+function missingMajorityText(missing: MissingMajority): string {
+  if (missing.kind === 'minority')
+    return `${missing.client} reached only ${nodeList(missing.reached)}, which ${plural(missing.reached.length, 'was', 'were')} cut off from the majority`;
+  const { names, size } = missing;
+  const none = names === null ? 'no server' : `none of ${nodeList(names)}`;
+  if (missing.kind === 'split') return `${none} could reach a majority`;
+  if (missing.running === 0) return `${none} was running`;
+  return `only ${missing.running} of ${names === null ? `${size} servers` : nodeList(names)} ${plural(missing.running, 'was', 'were')} running, too few for a majority`;
 }
 
 function readText({ client, server, key, values, isInitial }: ToldRead, adjective = ''): string {
@@ -110,6 +126,11 @@ const en = {
     `${writesDo(writes, 'was', 'were')} never received by ${obstacle === null ? 'any server' : which(obstacle)}`,
   neverAccepted: (writes: Writes, end: DeadEnd | null) =>
     `${writesDo(writes, 'was', 'were')} never accepted${end === null ? ' by any server' : `: ${deadEndText(end)}`}`,
+  /** The next two begin a sentence that `withoutMajority` continues. */
+  unaccepted: (writes: Writes) => `${writesDo(writes, 'was', 'were')} never accepted`,
+  unserved: (client: NodeId, command: string, hasFailed: boolean) =>
+    `${client}’s ${requestText(command)} ${hasFailed ? 'failed' : 'got no result'}`,
+  withoutMajority: (start: string, missing: MissingMajority) => `${start}: ${missingMajorityText(missing)}`,
   writeRefused: (writes: Writes, reason: string) => `${writesDo(writes, 'was', 'were')} refused, because ${reason}`,
   caughtUp: (nodes: Nodes, write: string) => `${does(nodes, 'has', 'have')} caught up after missing ${write}.`,
   caughtUpOnAll: (nodes: Nodes) => `${does(nodes, 'has', 'have')} caught up on missed writes.`,

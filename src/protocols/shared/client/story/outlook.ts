@@ -7,7 +7,7 @@ import type { NodeId } from '#model/protocol.ts';
 import { contactsOf, runningAmong } from '#model/reach.ts';
 import type { Prediction } from '#model/story/story.ts';
 import type { Scenario } from '#model/trace.ts';
-import { isStopped, type World } from '#model/world.ts';
+import { isStopped, linkId, type World } from '#model/world.ts';
 import type { ClientState } from '#protocols/shared/client/node/client.ts';
 import { isAdmin } from '#protocols/shared/client/node/members.ts';
 import { isClientAnswer } from '#protocols/shared/client/node/wire.ts';
@@ -55,8 +55,10 @@ function nextServers(world: World, scenario: Scenario, state: ClientState): read
   const planned: (NodeId | null)[] = [];
   for (const choice of linesAhead(scenario, world)) {
     if (CATEGORY[choice.type] === 'fault' || CATEGORY[choice.type] === 'repair') break;
-    if (choice.type === 'request' && choice.node === state.env.self)
-      planned.push(waitsForLeader(scenario, world, choice) ? LEADER : (choice.to ?? null));
+    if (choice.type !== 'request' || choice.node !== state.env.self) continue;
+    // If this client is cut off from the line's server, another one may send the request.
+    if (choice.routed && world.links[linkId(choice.node, choice.to ?? '')]?.cut === true) continue;
+    planned.push(waitsForLeader(scenario, world, choice) ? LEADER : (choice.to ?? null));
   }
   const retry = state.current !== null && state.current.attempts > 0 && state.waits === 'pause' ? [state.server] : [];
   const servers = [...retry, ...state.queue.map(({ to }) => to), ...planned];

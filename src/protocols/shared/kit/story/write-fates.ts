@@ -3,11 +3,13 @@ import { withoutFullStop } from '#base/prose.ts';
 import type { EndOfRun, Summary, WriteStatus } from '#model/story/conclusion.ts';
 import type { Language } from '#model/language.ts';
 import type { NodeId, OpId } from '#model/protocol.ts';
-import { contactsOf } from '#model/reach.ts';
+import { contactsOf, runningAmong } from '#model/reach.ts';
+import type { Prediction } from '#model/story/story.ts';
 import type { Moment, World } from '#model/world.ts';
 import type { Explained } from '#model/wording.ts';
 import { serverConclusionStrings, type Absence } from '#protocols/shared/kit/strings/en-conclusion.ts';
 import { initialEntryStrings } from '#protocols/shared/kit/strings/en-initial-entries.ts';
+import type { MajorityExpectation } from './majority-outlook.ts';
 
 interface Commit<S, M, D> {
   readonly stage: 'committed';
@@ -29,7 +31,9 @@ interface Commit<S, M, D> {
 /** How far a write got. A `safe` one is not committed yet, but every future leader will have it. */
 type Progress<S, M, D> =
   | Commit<S, M, D>
-  | { readonly stage: 'proposed' | 'safe' | 'unknown' }
+  | { readonly stage: 'safe' | 'unknown' }
+  /** `isUnsynced` says whether a server that holds the write has yet to sync it to disk. */
+  | { readonly stage: 'proposed'; readonly isUnsynced?: (node: NodeId) => boolean }
   | { readonly stage: 'skipped'; readonly say: WriteStatus['say'] }
   /** It was proposed in `epoch`, and `cause` is a clause about what a later leader did. */
   | { readonly stage: 'displaced'; readonly epoch: number; readonly cause: WriteStatus['say'] };
@@ -95,7 +99,7 @@ export function decideFates<S, M, D>(
       case 'safe':
         return { fate: 'open', servers, say: initialEntryStrings[language].safeWrites };
       case 'proposed':
-        return { fate: 'open', servers, say: (writes) => strings.uncommitted(writes, servers) };
+        return { fate: 'open', servers, say: explainUncommitted(end, servers, write.isUnsynced, language) };
       case 'skipped':
         return { fate: 'lost', servers, say: write.say };
       case 'unknown':
@@ -111,6 +115,26 @@ export function decideFates<S, M, D>(
       }
     }
   };
+}
+
+/** Says what the write's `holders` are waiting for, unless the whole cluster has stopped, which has its own statement. */
+function explainUncommitted(
+  end: EndOfRun,
+  holders: readonly NodeId[],
+  isUnsynced: ((node: NodeId) => boolean) | undefined,
+  language: Language,
+): WriteStatus['say'] {
+  const strings = serverConclusionStrings[language];
+  const outlook = end.outlook as readonly Prediction<MajorityExpectation>[];
+  const isHalted = outlook.some(({ isHalt }) => isHalt);
+  const minority = outlook.flatMap(({ expects }) => (expects?.kind === 'no-commit' ? expects.nodes : []));
+  if (!isHalted && holders.length > 0 && holders.every((node) => minority.includes(node)))
+    return (writes) => strings.inMinority(writes, holders);
+  // Until a majority has the write, it is not only waiting for disks.
+  const isReplicated = !isHalted && 2 * holders.length > end.scenario.servers.length;
+  const unsynced = isReplicated ? runningAmong(end.world, holders).filter((node) => isUnsynced?.(node)) : [];
+  return (writes) =>
+    unsynced.length === 0 ? strings.uncommitted(writes, holders) : strings.unsynced(writes, unsynced);
 }
 
 function firstDecisionsIn<S, M, D>(moments: readonly Moment<S, M, D>[]): ReadonlyMap<unknown, Moment<S, M, D>> {

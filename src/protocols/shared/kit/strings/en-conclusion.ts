@@ -44,6 +44,10 @@ const en = {
     `${writesDo(writes, 'survived its', 'survived their')} leader, ${leader}, and ${writes.length === 1 ? 'is' : 'are'} committed`,
   uncommitted: (writes: Writes, holders: Nodes) =>
     `${writesDo(writes)} still open: not committed, ${holders.length === 0 ? 'and in no log at present' : `but in the ${holders.length === 1 ? 'log' : 'logs'} of ${nodeList(holders)}`}`,
+  inMinority: (writes: Writes, holders: Nodes) =>
+    `${writesDo(writes)} still open: in the ${holders.length === 1 ? 'log' : 'logs'} of ${nodeList(holders)}, which cannot reach a majority`,
+  unsynced: (writes: Writes, nodes: Nodes) =>
+    `${writesDo(writes)} still open: ${does(nodes, 'has', 'have')} not synced ${writes.length === 1 ? 'it' : 'them'} to disk, and only synced copies count`,
   contradicted: (writes: Writes) =>
     `${writesDo(writes, 'was', 'were')} committed but then went missing, so the lab cannot tell the outcome`,
   unknown: (writes: Writes) => `${writesDo(writes, 'has', 'have')} an outcome that the lab cannot determine`,

@@ -104,7 +104,7 @@ export const harmStrings = defineStrings('harms', {
   LeaderAppendOnly: ({ leader }: Failure) =>
     withCause('Writes were put at risk', `, because the leader, ${leader}, lost an entry of its own log.`),
   MatchTruth: ({ leader, follower }: Failure) =>
-    withCause('A write could commit with too few copies', `, because ${leader} counted one that ${follower} lacked.`),
+    withCause('Writes were put at risk', `, because ${leader} counted a copy that ${follower} did not have.`),
   Monotone: ({ node }: Failure) =>
     withCause('Earlier decisions were put at risk', `, because ${node} forgot what it had recorded.`),
   OneConfiguration: ({ node }: Failure) =>

@@ -68,7 +68,8 @@ function explainWait(end: LockEnding, wait: Period, isGranted: boolean): Explana
   const last = to === null ? end.world : worldBefore(end, to);
   const during = end.moments.map(({ world }) => world).filter(({ now, seq }) => now >= from && seq <= last.seq);
   const relevant = isGranted ? during.filter(hasStarted) : [last];
-  const obstacle = relevant.map((world) => obstacleFor(service, world, cluster, node)).find(Boolean);
+  const found = relevant.map((world) => obstacleFor(service, world, cluster, node)).find(Boolean);
+  const obstacle = found === 'outage' && service.grantor !== 'server' ? 'noMajority' : found;
   const watch = blameWatch(end, wait, isGranted);
   if (obstacle && !isGranted) return { causes: [words[obstacle](to === null, node)], isOrdinary: false };
   if (watch !== null && !isGranted) return { causes: [watch], isWatchStuck: true };

@@ -124,6 +124,7 @@ const en = {
     paused: (isNow: boolean, client: NodeId) => `${client} ${is(isNow)} paused`,
     cut: (isNow: boolean, client: NodeId) => `${client} ${is(isNow)} cut off from the lock service`,
     outage: (isNow: boolean) => `the lock service ${is(isNow)} unavailable`,
+    noMajority: (isNow: boolean) => `the lock servers ${isNow ? 'have' : 'had'} no majority`,
     hung: (server: NodeId) => `its server ${server} did not respond`,
     election: 'the servers had to elect a leader',
     holder: (client: NodeId, status: NodeStatus, isNow: boolean) =>

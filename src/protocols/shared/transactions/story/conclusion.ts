@@ -5,7 +5,8 @@ import type { NodeId, Plain } from '#model/protocol.ts';
 import { serverConclusionStrings } from '#protocols/shared/kit/strings/en-conclusion.ts';
 import { isTransaction, readsOnly, type TransactionId } from '#protocols/shared/transactions/node/operations.ts';
 import { operationOf } from '#protocols/shared/transactions/node/placement.ts';
-import { commitConclusionStrings, type Which } from '#protocols/shared/transactions/strings/en-conclusion.ts';
+import { commitConclusionStrings, type Name } from '#protocols/shared/transactions/strings/en-conclusion.ts';
+import { transactionCommands } from '#protocols/shared/transactions/text/commands.ts';
 
 type Decision = 'commit' | 'abort';
 type Nodes = readonly NodeId[];
@@ -33,6 +34,14 @@ export function nameTransaction(command: Plain, text: string, language: Language
   return isWrite(command) ? commitConclusionStrings[language].transaction(text) : null;
 }
 
+/** What a sentence calls this transaction. It needs no name if there is no other one, and no request for one. */
+export function nameAmongOthers({ operations }: EndOfRun, transaction: Transaction, language: Language): Name {
+  const requests = operations.filter(({ command }) => isTransaction(command));
+  const own = requests.find(({ op }) => op === operationOf(transaction));
+  if (own === undefined || requests.length === 1) return null;
+  return commitConclusionStrings[language].transaction(transactionCommands.print(own.command));
+}
+
 /**
  * Tells the latest split outcome, the `straggler` that ended after the last transaction, and that last one. `causeOf` says
  * why one was split or aborted.
@@ -50,17 +59,7 @@ export function tellOutcomes(
     transactions.find(({ tid }) => tid === straggler),
     transactions.at(-1),
   ]);
-  const which = (one: Transaction): Which =>
-    transactions.length === 1 ? 'only' : one === transactions.at(-1) ? 'last' : 'earlier';
-  // Beside a later request that began no transaction, a bare "is committed" would seem to be about that request.
-  const isOutdated = (one: Transaction): boolean =>
-    one.tid !== straggler &&
-    resultOf(one) === 'commit' &&
-    end.lastRequest?.returned?.outcome === 'unknown' &&
-    end.lastRequest.invoked.seq > one.began;
-  return [...told].flatMap((one) =>
-    one === undefined || isOutdated(one) ? [] : [tellOutcome(end, one, which(one), causeOf(one), language)],
-  );
+  return [...told].flatMap((one) => (one === undefined ? [] : [tellOutcome(end, one, causeOf(one), language)]));
 }
 
 /** Null unless the coordinator has crashed, and none of its messages since the beginning has arrived or still can. */
@@ -76,16 +75,11 @@ function causeOfSilence(
   return isHeard ? null : commitConclusionStrings[language].causes.unheard(coordinator);
 }
 
-function tellOutcome(
-  end: EndOfRun,
-  transaction: Transaction,
-  which: Which,
-  cause: string | null,
-  language: Language,
-): Statement {
+function tellOutcome(end: EndOfRun, transaction: Transaction, cause: string | null, language: Language): Statement {
   const strings = commitConclusionStrings[language];
   const result = resultOf(transaction);
   const op = operationOf(transaction);
+  const name = nameAmongOthers(end, transaction, language);
   if (result === 'mixed') {
     const side = (decision: Decision): Nodes => {
       const applied = [...transaction.sides].flatMap(([node, one]) => (one === decision ? [node] : []));
@@ -96,13 +90,13 @@ function tellOutcome(
       rank: 'harm',
       kind: 'violation',
       about: [op],
-      ...strings.split(side('commit'), side('abort'), cause),
+      ...strings.split(name, side('commit'), side('abort'), cause),
     };
   }
   const text =
     result === 'commit'
-      ? strings.headlines.commit(which, [...transaction.appliedBy])
-      : strings.headlines[result](which, result === 'open' ? causeOfSilence(end, transaction, language) : cause);
+      ? strings.headlines.commit(name, [...transaction.appliedBy])
+      : strings.headlines[result](name, result === 'open' ? causeOfSilence(end, transaction, language) : cause);
   const operation = end.operations.find((one) => one.op === op);
   // The lab's own sentence about a read has its result.
   if (result === 'commit' && operation !== undefined && !isWrite(operation.command)) return { rank: 'detail', text };

@@ -26,6 +26,7 @@ export const table = translate<typeof failoverStrings>('primary-backup-conclusio
     loses: (nodes, isCertain) => zh`现在提升 ${nodeList(nodes, 'or')} ${isCertain ? '会' : '可能'}丢失已确认的写入。`,
     noFailover: (monitor, quorum) =>
       zh`客户端无法写入：没有主节点在运行，而故障切换需要${monitor === null ? `${quorum} 个可达的从节点` : `监控节点 ${monitor}`}。`,
+    noElection: (need, size) => zh`客户端无法写入：没有主节点在运行，而选举需要多数派（${size} 个中的 ${need} 个）。`,
     failsOver: (nodes, monitor) =>
       monitor === null
         ? zh`${nodeList(nodes)} 可以选出新的主节点。`

@@ -8,8 +8,14 @@ const REPAIR_WAYS = { hint: '提示移交', read: '读修复', sync: '后台修�
 const itsCopies = (count: number, all: number): string => `它的 ${all} 个副本${count < all ? `中的 ${count} 个` : ''}`;
 const butNotOn = (nodes: readonly string[]): string => (nodes.length === 0 ? '' : zh`，但不在 ${nodeList(nodes)} 上`);
 
+const someOf = (keys: readonly string[], all: number): string =>
+  keys.length === 1 ? zh`键 ${keys[0]!}` : zh`${all} 个键中有 ${keys.length} 个`;
+const keyCount = (keys: readonly string[]): string => (keys.length === 1 ? keys[0]! : zh`${keys.length} 个键`);
+const moreLacking = (keys: readonly string[]): string =>
+  keys.length === 0 ? '' : keys.length === 1 ? zh`，${keys[0]!} 也缺少副本` : zh`，另有 ${keys.length} 个缺少副本`;
+
 function shortageText({ keys, all, fewest, others }: Shortage): string {
-  return zh`${all} 个键中有 ${keys} 个${fewest === 0 ? '没有可用副本' : zh`只剩 ${fewest} 个可用副本`}${others === 0 ? '' : zh`，另有 ${others} 个副本不足`}`;
+  return zh`${someOf(keys, all)}${fewest === 0 ? '没有可用副本' : zh`只剩 ${fewest} 个可用副本`}${moreLacking(others)}`;
 }
 
 export const table = translate<typeof ringConclusionStrings>('ring-conclusion', {
@@ -36,14 +42,13 @@ export const table = translate<typeof ringConclusionStrings>('ring-conclusion', 
     zh`${nodeList(nodes)} 已${status === 'down' ? '宕机' : '暂停'}，所以 ${shortageText(shortage)}。`,
   cutOffShort: (nodes, shortage) => zh`${nodeList(nodes)} 已被隔离，${shortageText(shortage)}。`,
   splitWithHints: (cutOff, keys) =>
-    zh`${cutOff.length === 0 ? '网络已分区' : zh`${nodeList(cutOff)} 已被隔离`}，${keys} 个键上错过的写入已暂存。`,
-  cutOffWith: (nodes, keys, all) => zh`${nodeList(nodes)} 已被隔离，${all} 个键中有 ${keys} 个在那里有副本。`,
+    zh`${cutOff.length === 0 ? '网络已分区' : zh`${nodeList(cutOff)} 已被隔离`}，${keyCount(keys)} 上错过的写入已暂存。`,
+  cutOffWith: (nodes, keys, all) => zh`${nodeList(nodes)} 已被隔离，${someOf(keys, all)}在那里有副本。`,
   unreachable: ({ 'cut off': cutOff, down, paused }, keys, all) =>
-    zh`${nodeList(cutOff)} 已被隔离，${down.length === 0 ? '' : zh`${nodeList(down)} 已宕机，`}${paused.length === 0 ? '' : zh`${nodeList(paused)} 已暂停，`}所以 ${all} 个键中有 ${keys} 个是其他节点访问不到的。`,
+    zh`${nodeList(cutOff)} 已被隔离，${down.length === 0 ? '' : zh`${nodeList(down)} 已宕机，`}${paused.length === 0 ? '' : zh`${nodeList(paused)} 已暂停，`}所以 ${someOf(keys, all)}是其他节点访问不到的。`,
   stillOnRing: (nodes) => zh`${nodeList(nodes)} 仍在环上，所以没有键迁移。`,
-  hintsWait: (keys) => zh`其他节点暂存了 ${keys} 个键上错过的写入。`,
-  keysLost: (keys, all, others) =>
-    zh`${all} 个键中有 ${keys} 个已丢失，任何磁盘上都没有副本${others === 0 ? '' : zh`，另有 ${others} 个副本不足`}。`,
+  hintsWait: (keys) => zh`其他节点暂存了 ${keyCount(keys)} 上错过的写入。`,
+  keysLost: (keys, all, others) => zh`${someOf(keys, all)}已丢失，任何磁盘上都没有副本${moreLacking(others)}。`,
   back: (nodes, keys) => zh`${nodeList(nodes)} 已恢复，所存的 ${keys} 个键都是最新的。`,
   backOutside: (node) => zh`${node} 已恢复运行，但要重新添加才会回到环上。`,
   forgotRing: (node) => zh`${node} 重启时带着旧版本的哈希环。`,
@@ -71,12 +76,14 @@ export const table = translate<typeof ringConclusionStrings>('ring-conclusion', 
     current.length === 0
       ? zh`${version} 不在任何副本上。`
       : zh`${version} 在 ${nodeList(current)} 上，但不在 ${nodeList(behind)} 上。`,
-  keepsHint: (node, home, hasCopy) =>
-    hasCopy ? zh`${home} 的副本未得到确认，所以 ${node} 暂存了一份。` : zh`${node} 替 ${home} 暂存了一份。`,
+  keepsHint: (node, key, home, hasCopy) =>
+    hasCopy
+      ? zh`${home} 的副本未得到确认，所以 ${node} 暂存了一份${key ?? ''}。`
+      : zh`${node} 替 ${home} 暂存了一份${key ?? ''}。`,
   conflict: (key, values, isCauseKnown) =>
     zh`${shortList(values.map((value) => `${key} = ${value}`))} 互相冲突${isCauseKnown ? '，因为写入时都没有读到过对方' : ''}。`,
-  readFailed: (client, node, count, needs) =>
-    zh`${client} 的读取失败了，因为 ${node} 需要 R = ${needs} 个响应，却只得到 ${count} 个。`,
+  readFailed: (client, key, node, count, needs) =>
+    zh`${client} 对 ${key} 的读取失败了，因为 ${node} 需要 R = ${needs} 个响应，却只得到 ${count} 个。`,
   writeUnconfirmed: (client, key, needs) =>
     zh`${client} 对 ${key} 的写入没有达到 Quorum：确认的副本少于 W = ${needs} 个。`,
   succeeded: (client) => zh`尽管如此，${client} 的写入仍然成功了。`,

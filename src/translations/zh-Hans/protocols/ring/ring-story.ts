@@ -28,8 +28,10 @@ const result = (key: string, values: Texts): string =>
 const keyList = (keys: Texts): string => (keys.length > MOST_LISTED ? `${keys.length} 个键` : list(keys));
 const copies = (count: number): string => `W = ${count} 个副本`;
 const responses = (count: number): string => `R = ${count} 个响应`;
-const newWrites = (through: readonly NodeId[] | null): string =>
-  through === null ? '新的写入' : zh`发给 ${nodeList(through)} 的新写入`;
+const newWrites = (key: string | null, through: readonly NodeId[] | null): string => {
+  if (key === null) return through === null ? '新的写入' : zh`发给 ${nodeList(through)} 的新写入`;
+  return through === null ? zh`对 ${key} 的新写入` : zh`经 ${nodeList(through)} 对 ${key} 的新写入`;
+};
 const noneOf = (silent: readonly NodeId[]): string => zh`${nodeList(silent)} ${silent.length > 1 ? '都' : ''}没有回复`;
 
 export const table = translate<typeof ringStoryStrings>('ringStory', {
@@ -222,10 +224,10 @@ export const table = translate<typeof ringStoryStrings>('ringStory', {
   needsKeysFrom: (node, sources) => zh`${node} 需要 ${nodeList(sources)} 上的键才能完成加入，却联系不上对方。`,
   owesKeysTo: (node, heirs) => zh`${node} 要把键移交给 ${nodeList(heirs)} 才能完成退出，却联系不上对方。`,
   haveOlderRing: (nodes) => zh`${nodeList(nodes)} 还不知道哈希环的最新变更。`,
-  canWrite: (through, need, needsFallbacks) =>
-    zh`${newWrites(through)}可以成功，因为${needsFallbacks ? '替补节点也计入' : '能到达的副本节点足以满足'} W = ${need}。`,
-  canWriteThrough: (nodes) => zh`${newWrites(nodes)}可以成功。`,
-  cannotWrite: (through, need) => zh`${newWrites(through)}凑不齐 ${copies(need)}，所以会超时。`,
+  canWrite: (key, through, need, needsFallbacks) =>
+    zh`${newWrites(key, through)}可以成功，因为${needsFallbacks ? '替补节点也计入' : '能到达的副本节点足以满足'} W = ${need}。`,
+  canWriteThrough: (key, nodes) => zh`${newWrites(key, nodes)}可以成功。`,
+  cannotWrite: (key, through, need) => zh`${newWrites(key, through)}凑不齐 ${copies(need)}，所以会超时。`,
   mayConflict: '这样一来，各副本上可能出现互相冲突的版本。',
   cannotRead: (key, need) => zh`再读取 ${key} 时凑不齐 ${responses(need)}，所以会失败。`,
   willHandOff: (nodes, homes) => zh`${nodeList(nodes)} 会把暂存写入交还给 ${nodeList(homes)}。`,

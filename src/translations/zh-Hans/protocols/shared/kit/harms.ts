@@ -71,7 +71,7 @@ export const table = translate<typeof harmStrings>('harms', {
   LogMatching: ({ node }) => withCause('副本可能出现分歧', zh`，因为 ${node} 的日志中有错误或缺失的条目。`),
   LeaderAppendOnly: ({ leader }) => withCause('写入有丢失的风险', zh`，因为 Leader ${leader} 丢失了自己日志中的条目。`),
   MatchTruth: ({ leader, follower }) =>
-    withCause('写入可能在副本不足时提交', zh`，因为 ${leader} 计入了 ${follower} 并没有的副本。`),
+    withCause('写入有丢失的风险', zh`，因为 ${leader} 计入了 ${follower} 并没有的副本。`),
   Monotone: ({ node }) => withCause('此前的决定有被推翻的风险', zh`，因为 ${node} 忘记了它记录过的内容。`),
   OneConfiguration: ({ node }) => withCause('集群可能一分为二', zh`，因为 ${node} 没有正确处理成员变更。`),
   LearnedInTime: ({ node }) => withCause(zh`${node} 没能及时得知选定的值`, '，尽管它能联系到 Acceptor。'),

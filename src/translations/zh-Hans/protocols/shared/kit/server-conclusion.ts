@@ -27,6 +27,10 @@ export const table = translate<typeof serverConclusionStrings>('server-conclusio
   survived: (writes, leader) => zh`${writeList(writes)} 在 Leader ${leader} 被取代后保留了下来，现已提交`,
   uncommitted: (writes, holders) =>
     zh`${writeList(writes)} 尚无定论：还未提交，${holders.length === 0 ? '目前也不在任何日志中' : zh`但在 ${nodeList(holders)} 的日志中`}`,
+  inMinority: (writes, holders) =>
+    zh`${writeList(writes)} 尚无定论：已在 ${nodeList(holders)} 的日志中，但 ${nodeList(holders)} 联系不上多数派`,
+  unsynced: (writes, nodes) =>
+    zh`${writeList(writes)} 尚无定论：${nodeList(nodes)} 还没有刷盘，而只有已落盘的副本才算数`,
   contradicted: (writes) => zh`${writeList(writes)} 提交后又出现缺失，实验室无法判断结果`,
   unknown: (writes) => zh`实验室无法判断 ${writeList(writes)} 的结果`,
   questions: {

@@ -5,26 +5,27 @@ import type { commitConclusionStrings } from '#protocols/shared/transactions/str
 import { assignmentList, nodeList, writeList } from '#translations/zh-Hans/zh-phrases.ts';
 import { quoteChinese, zh } from '#translations/zh-Hans/zh-text.ts';
 
-const SUBJECTS = { only: '事务', last: '最后一个事务', earlier: '较早的事务' };
+const on = (name: string | null): string => (name === null ? '' : zh`在${name}上`);
 const because = (cause: string | null): string => (cause === null ? '' : zh`，因为 ${cause}`);
 
 export const table = translate<typeof commitConclusionStrings>('commit-conclusion', {
   transaction: (command) => `事务（${assignmentList(assignmentsIn(command) ?? [command])}）`,
   none: '还没有事务开始。',
   headlines: {
-    commit: (which, applied) =>
-      zh`${SUBJECTS[which]}已提交${applied.length === 0 ? '' : zh`，${nodeList(applied)} 已应用`}。`,
-    abort: (which, cause) => zh`${SUBJECTS[which]}已中止${because(cause)}。`,
-    open: (which, cause) => zh`${SUBJECTS[which]}尚未决定${because(cause)}。`,
+    commit: (name, applied) =>
+      zh`${name ?? '事务'}已提交${applied.length === 0 ? '' : zh`，${nodeList(applied)} 已应用`}。`,
+    abort: (name, cause) => zh`${name ?? '事务'}已中止${because(cause)}。`,
+    open: (name, cause) => zh`${name ?? '事务'}尚未决定${because(cause)}。`,
   },
-  split: (committed, aborted, cause) =>
+  split: (name, committed, aborted, cause) =>
     withCause(
       committed.length === 0 || aborted.length === 0
-        ? zh`同一个事务既被提交，又被中止`
-        : zh`${nodeList(committed)} 提交了事务，${nodeList(aborted)} 却中止了它`,
+        ? zh`${name ?? '同一个事务'}既被提交，又被中止`
+        : zh`${nodeList(committed)} 提交了${name ?? '事务'}，${nodeList(aborted)} 却中止了它`,
       cause && `${because(cause)}。`,
     ),
-  blocked: (nodes, cause) => zh`${nodeList(nodes)} 陷入阻塞：已投赞成票，但 ${cause ?? '无法获知结果'}。`,
+  blocked: (nodes, name, cause) =>
+    zh`${nodeList(nodes)} ${on(name)}陷入阻塞：已投赞成票，但 ${cause ?? '无法获知结果'}。`,
   raced: (key, value, later, earlier) =>
     zh`${key} 的值是 ${quoteChinese(value)}，因为 ${later} 的事务在 ${earlier} 的事务之后提交。`,
   unblocked: '至少有一个参与者一度阻塞。',
@@ -52,15 +53,16 @@ export const table = translate<typeof commitConclusionStrings>('commit-conclusio
     lockTimeout: (node) => zh`${node} 等锁太久`,
     uncertain: (node) => zh`${node} 接管后没有发现预提交`,
     noQuorum: '联系不上 Quorum',
+    noAcceptors: '联系不上 Acceptor 的多数派',
     guessed: (node) => zh`${node} 的运维人员猜错了结果`,
     forgot: (node, hasLostLog) => zh`${node} ${hasLostLog ? '丢失了日志' : '忘记了决定'}`,
   },
-  stillUndecided: (nodes) => zh`${nodeList(nodes)} 仍未做出决定。`,
+  stillUndecided: (nodes, name) => zh`${nodeList(nodes)} ${on(name)}仍未做出决定。`,
   inDoubt: (nodes) => zh`${nodeList(nodes)} 仍处于存疑状态。`,
   aborted: (writes) => zh`${writeList(writes)} 已中止`,
   open: (writes) => zh`${writeList(writes)} 尚无定论`,
   mixed: (writes) => zh`${writeList(writes)} 没有一致的结果`,
-  why: (yes, participants) =>
-    zh`事务涉及 ${nodeList(participants)}，${yes.length === 0 ? '没有参与者投赞成票' : zh`${nodeList(yes)} 投了赞成票`}。`,
+  why: (name, yes, participants) =>
+    zh`${name ?? '事务'}涉及 ${nodeList(participants)}，${yes.length === 0 ? '没有参与者投赞成票' : zh`${nodeList(yes)} 投了赞成票`}。`,
   questions: { voteNo: '其他节点会怎么做？', crash: '其他节点能决定吗？', transact: '能提交吗？' },
 });
