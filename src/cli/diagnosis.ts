@@ -16,7 +16,7 @@ import { rehearsePlan } from '#checks/rehearse-plan.ts';
 import { planWarningsOf } from '#library/plan-warnings.ts';
 import type { RunRecord } from '#library/record.ts';
 import { linkOf } from '#library/run.ts';
-import { relevantCorrections } from '#model/network-corrections.ts';
+import { relevantCorrections } from '#model/relevant-corrections.ts';
 import { withoutRouting } from '#model/plan-roles.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Millis } from '#model/protocol.ts';
@@ -113,7 +113,11 @@ export async function warnOfLabBug(
   record: RunRecord,
 ): Promise<void> {
   const { uncorrected = [] } = shared.trace.scenario;
-  if (relevantCorrections(uncorrected, record.overflow !== null).length === 0 || !hasFailure(record)) return;
+  if (
+    relevantCorrections(uncorrected, shared.trace.scenario, record.overflow !== null).length === 0 ||
+    !hasFailure(record)
+  )
+    return;
   const { replayInSlices } = await import('#app/run/replay-in-slices.ts');
   const { findPassingRerun } = await import('#app/play/diagnosis/lab-bug.ts');
   const rerun = await findPassingRerun((await replayInSlices(plugin, shared, () => undefined)).branch);

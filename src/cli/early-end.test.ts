@@ -89,7 +89,7 @@ describe('a typed line near the default end', () => {
     expect((await json('compare raft --b-plan "10s crash leader"')).until).toBe(15_000);
     expect((await json('compare raft zab --plan "9999ms crash leader"')).until).toBe(14_999);
     const outcomes = ['9990ms', '10s'].map(
-      (at) => run('ring', { plan: `1s write x = 1; 2s write x = 2; ${at} read x` }).outcome.state,
+      (at) => run('ring', { plan: `1s write x = 1; 2s write x = 2 blind; ${at} read x` }).outcome.state,
     );
     expect(outcomes).toEqual(['failed-not-guaranteed', 'failed-not-guaranteed']);
   });

@@ -45,14 +45,11 @@ test.each(['paxos', 'paxos --clients 2'])(
 );
 
 test.each([
-  ['paxos', '0s propose A on n1; 0s propose B on n2; 0s Propose C'],
-  ['raft', '1s write x = 1; 1s read x from the leader'],
-  ['raft --clients 2', '1s request c1 put x 1; 1s request c2 put x 2; 1s write x = 3'],
-  ['raft --set waitForLeader=true', '0s write x = 1 on leader; 0s write y = 2 on leader'],
+  ['paxos', '0s propose A on n1; 1ms propose B on n2; 2ms Propose C on n3'],
   ['zab', '1s write x = 1 on n1; 1001ms write x = 2 on n2'],
-  ['ring', '1s write x = 1; 1s write x = 2'],
-  ['two-phase', '1s write x = 1; 1s write x = 2'],
-  ['sharded --clients 2', '2s write x = 1; 2s write x = 2'],
+  ['ring', '1s write x = 1 on n1; 1001ms write y = 2 on n2'],
+  ['two-phase', '1s write x = 1 on n1; 1001ms write x = 2 on n2'],
+  ['sharded --clients 2', '2s write x = 1 on n1; 2001ms write x = 2 on n2'],
 ])('in %s, the advice for “%s” starts every request before the first ends', async (setup, plan) => {
   const types = (await followAdvice(setup, plan)).flatMap(({ effects }) => effects.map(({ type }) => type));
   expect(types.slice(0, types.indexOf('reply')).filter((type) => type === 'invoke')).toHaveLength(
@@ -67,12 +64,21 @@ test('a write on an isolated leader does not commit', async () => {
   const plan = '1s isolate leader; 1050ms write x = 1 on n5';
   const { out, err } = await commandLine(`run raft --json --plan "${plan}"`, { plugins });
   for (const { operations } of [JSON.parse(out), run('raft', { plan })])
-    expect(operations).toMatchObject([{ client: 'c2', outcome: expect.not.stringMatching(/^ok$/) }]);
+    expect(operations).toMatchObject([{ client: 'c1', outcome: 'unknown' }]);
   expect(err).toBe('');
+});
+
+test('a write that waits behind another on an isolated leader gets a warning', async () => {
+  const { err } = await runPlan('raft', `${LED}; 1s isolate n1; 1010ms write x = 1 on n1; 1020ms write x = 2 on n1`);
+  expect(err).toContain('“1020ms write x = 2 on n1” waits until c1 has finished');
 });
 
 test.each([
   '1s write x = 1; 2s read x',
+  '1s write x = 1; 1s read x',
+  '1s write x = 1 on n1; 1s read x from n1',
+  '1s write x = 1 on n1; 1s write x = 2 on n2',
+  '1s isolate n1; 1010ms write x = 1 on n1; 2s request c1>n2 get x',
   '1s request c1 put x 1; 1s request c1 get x',
   '1s crash leader,follower',
   '1s crash follower,n5',
@@ -85,7 +91,10 @@ test.each([
 });
 
 test('no line is suggested once the clients have run out', async () => {
-  const { err } = await runPlan('raft', '1s read x; '.repeat(20));
+  const { err } = await runPlan(
+    'raft',
+    Array.from({ length: 20 }, (_, at) => `${1_000 + at}ms read x from n${1 + (at % 2)}`).join('; '),
+  );
   expect(err.split('\n').slice(4)).toEqual([expect.stringContaining('There is no unused client')]);
 });
 

@@ -6,6 +6,14 @@ export function runningAmong(world: World, nodes: readonly NodeId[]): readonly N
   return nodes.filter((node) => world.nodes[node]?.status === 'up');
 }
 
+export function runningStates(world: World, nodes: readonly NodeId[]): readonly unknown[] {
+  return runningAmong(world, nodes).map((node) => world.nodes[node]!.state);
+}
+
+export function isCut({ links }: World, from: NodeId, to: NodeId): boolean {
+  return links[linkId(from, to)]?.cut === true;
+}
+
 /** False if the link is cut or held, or loses every message. */
 export function isLinkOpen({ links, network }: World, from: NodeId, to: NodeId): boolean {
   const link = links[linkId(from, to)];
@@ -20,4 +28,8 @@ export function reaches(world: World, from: NodeId, to: NodeId): boolean {
 /** The nodes among `others` with which `node` can exchange messages in both directions, including itself. */
 export function contactsOf(world: World, node: NodeId, others: readonly NodeId[]): readonly NodeId[] {
   return others.filter((other) => other === node || (reaches(world, node, other) && reaches(world, other, node)));
+}
+
+export function isInMinority(world: World, server: NodeId, servers: readonly NodeId[]): boolean {
+  return contactsOf(world, server, servers).length * 2 <= servers.length;
 }

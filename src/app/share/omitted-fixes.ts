@@ -1,5 +1,5 @@
 /** Finds the later rules, defaults and corrections that a link or file runs without. */
-import { relevantCorrections } from '#model/network-corrections.ts';
+import { relevantCorrections } from '#model/relevant-corrections.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Scenario } from '#model/trace.ts';
 import { correctionsAfter, missingRules, NEWEST_FORMAT, originalFormat } from './format.ts';
@@ -37,7 +37,7 @@ export function fixesOmittedByFile(
   const rules = scenario.off.filter((id) => parts.off?.includes(id) !== true);
   const settings = formerDefaults(plugin, scenario, format).filter(({ key }) => parts.settings?.[key] === undefined);
   const missing = scenario.uncorrected === undefined ? [] : correctionsAfter(plugin.protocol, format);
-  const corrections = relevantCorrections(missing, false).length;
+  const corrections = relevantCorrections(missing, scenario, false).length;
   if (rules.length + settings.length + corrections === 0) return null;
   return { fileFormat: format, newest: NEWEST_FORMAT, rules, settings, corrections };
 }

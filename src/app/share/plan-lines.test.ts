@@ -106,7 +106,7 @@ test.each([
 
 test.each([
   ['1s write x = 1 on n1', 1, 'request c1>n1 put x 1'],
-  ['990ms isolate leader; 1s write x = 1 on leader', 1, 'client c2 at n1; request c2>n1 put x 1'],
+  ['990ms isolate leader; 1s write x = 1 on leader', 1, 'client c1 at n1; request c1>n1 put x 1'],
   ['990ms isolate n1; 1s read x from n1; 5s request c2 get x', 2, 'client c3 at n1; request c3>n1 get x'],
   ['990ms cut c1-n1; 1s write x = 1 on n1', 2, 'request c2>n1 put x 1'],
   ['990ms crash c1; 1s write x = 1 on n1', 2, 'request c2>n1 put x 1'],

@@ -95,7 +95,7 @@ test.each([0, 11])('crash points find a store that forgets only key %i of twelve
 test.each<[ScenarioTest, string]>([
   [
     { plan: '1s write x = 1; 4s read x', until: 2_000 },
-    'ended at 2000 ms, before it reached “4000ms request c1 get x”',
+    'ended at 2000 ms, before it reached “4000ms route request c1 get x”',
   ],
   [{ plan: '1s restart n1' }, '“1000ms restart n1” had no effect: n1 is'],
   [{ plan: '1s crash leader' }, 'had no effect: there is no leader'],

@@ -5,6 +5,7 @@ import { expect, test } from 'vitest';
 import { NEWEST_FORMAT } from '#app/share/format.ts';
 import { connectionCorrections } from '#model/connection-corrections.ts';
 import { NETWORK_CORRECTIONS } from '#model/network-corrections.ts';
+import { ROUTING_CORRECTIONS } from '#model/routing-corrections.ts';
 import { clientCorrections } from '#protocols/shared/client/node/corrections.ts';
 import { attached } from '#protocols/attached/attached.ts';
 import { plugins } from '#protocols/index.ts';
@@ -34,6 +35,7 @@ test.each(subjects)('$name lists the corrections of its node code and its connec
     .flatMap(([exported, table]) => (exported.endsWith('_CORRECTIONS') ? Object.keys(table) : []))
     .concat(Object.keys(clientCorrections(protocol.settings)))
     .concat(protocol.limits?.inbox === undefined ? Object.keys(NETWORK_CORRECTIONS) : [])
+    .concat(Object.keys(ROUTING_CORRECTIONS))
     .concat(Object.keys(connectionCorrections(protocol.connections)));
   expect(Object.keys(protocol.corrections ?? {}).toSorted()).toEqual(declared.toSorted());
   for (const [correction, { since, text }] of Object.entries(protocol.corrections ?? {})) {

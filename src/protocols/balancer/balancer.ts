@@ -3,6 +3,7 @@ import { MAX_RUN_SERVERS } from '#balancing/limits.ts';
 import { connectionCorrections } from '#model/connection-corrections.ts';
 import { LOAD_LIMITS } from '#model/load/load.ts';
 import type { Connections, Plain, Protocol } from '#model/protocol.ts';
+import { ROUTING_CORRECTIONS } from '#model/routing-corrections.ts';
 import { generatorCode } from '#protocols/shared/load/node/generator.ts';
 import { parseLoadCommand, parseSlowdown } from '#protocols/shared/load/text/commands.ts';
 import { balancerCode } from '#protocols/shared/proxy/node/balancer.ts';
@@ -25,7 +26,7 @@ const connections: Connections<State, Message> = proxyConnections((state) =>
 export const balancer: Protocol<State, Message, Durable> = {
   name: 'balancer',
   settings: BALANCER_SETTINGS,
-  corrections: { ...connectionCorrections(connections), ...PROXY_CORRECTIONS },
+  corrections: { ...connectionCorrections(connections), ...PROXY_CORRECTIONS, ...ROUTING_CORRECTIONS },
   usesSeed: true,
   limits: { servers: 1 + MAX_BALANCERS + MAX_RUN_SERVERS, clients: 5, inbox: LOAD_LIMITS.inbox },
   nodes: (config) => ({ servers: nodesFor(config) }),

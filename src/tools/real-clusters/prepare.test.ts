@@ -39,6 +39,7 @@ test.each([
 
 test.each([
   [{ scenario: 'figure-8-panels' }, 'starting disks'],
+  [{ plan: '1s write x = 1 on n1; 1s write x = 2 on n2' }, 'different servers at the same time'],
   [{ plan: '2s heal', until: 1_000 }, 'after --until'],
   [{ network: { latency: '300ms' } }, 'latency'],
   [{ plan: '0s isolate n1; 0s fire n1 election' }, 'does not choose the first leader'],

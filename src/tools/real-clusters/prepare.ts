@@ -2,11 +2,12 @@
 import { splitInlinePlan } from '#model/split-plan.ts';
 import { envOf } from '#kernel/initial-world.ts';
 import { leaderOf } from '#kernel/plan.ts';
+import { indexOf } from '#kernel/plan-index.ts';
 import { play } from '#kernel/replay.ts';
 import { clockSchedulerUntil } from '#kernel/schedule.ts';
 import { scenarioOf } from '#library/run.ts';
 import type { RunOptions } from '#library/types.ts';
-import { CATEGORY, type Choice } from '#model/choice.ts';
+import { CATEGORY, type Choice, type ChoiceOf } from '#model/choice.ts';
 import { nodesOf } from '#model/choice-nodes.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
 import { printPlan } from '#model/text.ts';
@@ -99,8 +100,14 @@ function findLineProblem(system: System, scenario: Scenario, line: Choice): stri
         : 'fire can only choose etcd’s first leader, at the start of the plan';
     }
     case 'request':
-      if (line.routed && scenario.plan.some(([, { type }]) => type === 'cut' || type === 'partition'))
+      if (
+        line.routed &&
+        line.to !== undefined &&
+        scenario.plan.some(([, { type }]) => type === 'cut' || type === 'partition')
+      )
         return 'real clients cannot be added or moved, so a plan with cuts must name the client with request';
+      if (line.routed && competes(scenario, line))
+        return 'real clients cannot be added, so requests for different servers at the same time must name their clients with request';
       if (!line.node.split(',').every((id) => scenario.clients.includes(id))) return 'only clients can send requests';
       return findCommandProblem(system, scenario, line.command);
     default:
@@ -135,4 +142,15 @@ function withFirstLeader(scenario: Scenario, leader: NodeId | null): Scenario {
   if (fired === undefined) return { ...scenario, plan: [opening, ...scenario.plan] };
   if (nodesOf(fired[1]).includes(leader)) return scenario;
   throw new Error(`'${printPlan([fired])}' does not choose the first leader, because the lab elects ${leader}.`);
+}
+
+/** Whether the lab would give the line a client of its own. */
+function competes({ plan }: Scenario, line: ChoiceOf<'request'>): boolean {
+  const [at] = plan.find(([, other]) => other === line)!;
+  return (
+    line.to !== undefined &&
+    indexOf(plan)
+      .addressed.get(at)!
+      .some(({ to }) => to !== line.to)
+  );
 }

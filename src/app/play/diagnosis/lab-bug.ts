@@ -5,7 +5,7 @@ import type { Branch } from '#app/run/branch.ts';
 import { replayInSlices } from '#app/run/replay-in-slices.ts';
 import { items } from '#base/sequence.ts';
 import { withUncorrected } from '#model/corrections.ts';
-import { relevantCorrections } from '#model/network-corrections.ts';
+import { relevantCorrections } from '#model/relevant-corrections.ts';
 import type { OpId } from '#model/protocol.ts';
 import type { Trace } from '#model/trace.ts';
 import { isOverLimit, LIMITS } from '#model/world.ts';
@@ -44,7 +44,7 @@ export async function findPassingRerun(branch: Branch): Promise<PassingRerun | n
   const { scenario, origin, moments } = branch;
   const { uncorrected = [] } = scenario;
   const hasFilledNetwork = moments.some(({ losses }) => losses.some(isOverLimit));
-  const relevant = relevantCorrections(uncorrected, hasFilledNetwork);
+  const relevant = relevantCorrections(uncorrected, scenario, hasFilledNetwork);
   if (relevant.length === 0 || origin !== undefined) return null;
   const failures = failuresOf(branch);
   if (Object.values(failures).flat().length === 0 || isExplainedByRule(branch, failures)) return null;

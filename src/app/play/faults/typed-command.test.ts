@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { paxosCommands } from '#protocols/paxos/text/commands.ts';
 import { raftCommands } from '#protocols/raft/text/commands.ts';
+import { ringCommands } from '#protocols/ring/text/commands.ts';
 import { twoPhaseCommands } from '#protocols/two-phase/text/commands.ts';
 import { guessCommand, typedCommand } from './typed-command.ts';
 
@@ -14,6 +15,8 @@ test.each([
   ['put x =5', 'put x =5', raftCommands],
   ['x = 1, y = 2', 'x = 1, y = 2', raftCommands],
   ['x = 1, y = 2; get z', 'put x 1; put y 2; get z', twoPhaseCommands],
+  ['write x =', 'write x =', raftCommands],
+  ['x = 2 blind', 'put x 2 blind', ringCommands],
   ['x = 5', 'x = 5', paxosCommands],
 ])('"%s" is read as "%s"', (typed, command, commands) => {
   expect(typedCommand(commands, typed)).toBe(command);

@@ -1,8 +1,8 @@
 /** Reads a request in the notation of the picture and the narration, such as `x = 5`. */
 import type { CommandLanguage } from '#model/spec.ts';
 
-const WRITE = /^(?:(?:write|put|set)\s+)?([^\s=]+)\s*=\s*([^\s=]+)$/i;
-const SET = /^(?:write|put|set)\s+(\S+)\s+(\S+)$/i;
+const WRITE = /^(?:(?:write|put|set)\s+)?([^\s=]+)\s*=\s*([^\s=]+(?:\s+blind)?)$/i;
+const SET = /^(?:write|put|set)\s+(\S+)\s+(?!=$)(\S+)$/i;
 const DELETE = /^del(?:ete)?\s+(\S+)$/i;
 const READ = /^(?:read|get)\s+(\S+)$/i;
 

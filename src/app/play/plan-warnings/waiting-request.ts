@@ -2,9 +2,9 @@
 import { serversInRole } from '#kernel/plan.ts';
 import { nodeOf } from '#model/choice-nodes.ts';
 import type { Choice, ChoiceOf } from '#model/choice.ts';
-import { freeClientNames, withPlannedClients, clientsIn } from '#model/clients.ts';
+import { freeClientNames, lastServerOf, withPlannedClients, clientsIn } from '#model/clients.ts';
 import type { NodeId, Protocol } from '#model/protocol.ts';
-import { reaches } from '#model/reach.ts';
+import { isInMinority, reaches } from '#model/reach.ts';
 import { print } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';
 import { linkId, type World } from '#model/world.ts';
@@ -16,6 +16,13 @@ export function hasOpenRequest({ nodes }: World, client: NodeId): boolean {
   return (nodes[client]?.state as ClientState)?.current != null;
 }
 
+/** Requests for one server are meant to keep their order, but one that is pending at a minority blocks the next for long. */
+export function waitsUnexpectedly({ servers }: Scenario, world: World, client: NodeId, server: NodeId): boolean {
+  if (!hasOpenRequest(world, client)) return false;
+  const previous = lastServerOf(world, client) ?? server;
+  return previous !== server || (servers.includes(server) && isInMinority(world, server, servers));
+}
+
 /**
  * The lines that send the request from a client which neither the plan nor the `suggested` lines use. There are none if
  * no such client exists or can be added.
@@ -24,7 +31,7 @@ export function fromSpareClient(
   protocol: Protocol,
   scenario: Scenario,
   world: World,
-  request: ChoiceOf<'request'>,
+  request: ChoiceOf<'request'> & { readonly to: NodeId },
   suggested: readonly Choice[],
 ): readonly Choice[] {
   const used = [...scenario.plan.map(([, choice]) => choice), ...suggested].flatMap((one) => nodeOf(one)?.split(','));
@@ -33,10 +40,8 @@ export function fromSpareClient(
   const idle = clients.filter((id) => world.nodes[id]!.status === 'up' && !hasOpenRequest(world, id));
   const node = [...idle, ...added].find((id) => !used.includes(id));
   if (node === undefined) return [];
-  const { servers } = scenario;
   // A role may have no server yet when the client is placed.
-  const target = request.to && (serversInRole(protocol, scenario, world, request.to)[0] ?? request.to);
-  const to = target ?? servers.find((id) => reaches(world, request.node, id)) ?? servers[0]!;
+  const to = serversInRole(protocol, scenario, world, request.to)[0] ?? request.to;
   const isPlaced = clients.includes(node) && (!protocol.addsClients || reaches(world, node, to));
   return isPlaced
     ? [{ ...request, node }]

@@ -15,7 +15,14 @@ import type { Choice, ChoiceOf } from '#model/choice.ts';
 import { withPlannedClients } from '#model/clients.ts';
 import { printLinks } from '#model/link-text.ts';
 import { UnknownActionError } from '#model/plan-syntax-error.ts';
-import { ALL_WRITES, beginsPhrase, requireOneRequest, translatePlanLine } from '#model/plan-words.ts';
+import {
+  ALL_WRITES,
+  beginsPhrase,
+  requireOneRequest,
+  requireValue,
+  translatePlanLine,
+  withBlindBeforeServer,
+} from '#model/plan-words.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { sentence, type Sentence } from '#model/sentence.ts';
 import { assignmentsIn } from '#model/strings/en-phrases.ts';
@@ -27,6 +34,8 @@ export interface Action {
   readonly choices: readonly Choice[];
   /** Set for a request that names no client. Its choice then has the scenario's first client. */
   readonly anyClient?: boolean;
+  /** Set unless a request is written as a plan's `request` line, which is sent exactly as it is. */
+  readonly isTyped?: true;
 }
 
 /** Plan lines begin with a time, which the field does not have. */
@@ -107,6 +116,7 @@ export function readAction(branch: Branch, typed: string): Action | Sentence {
   if (text === '') return sentence((language) => stepStrings[language].errors.noAction);
   const scenario = { ...branch.scenario, clients: clientsOf(branch) };
   try {
+    requireValue(SENDER.exec(text)?.[2] ?? text);
     const request = readRequest(branch, text);
     if (request === null && holdsSeveralRequests(text))
       return sentence((language) => stepStrings[language].errors.oneRequest);
@@ -151,7 +161,8 @@ function readLine(scenario: Scenario, text: string): Choice {
 function readRequest({ plugin: { commands }, scenario }: Branch, text: string): Action | null {
   const [, sender, rest = text] = SENDER.exec(text) ?? [];
   const isUsual = USUAL_REQUEST.test(rest);
-  const [, words = rest, to] = (isUsual ? USUAL_SERVER : SERVER).exec(rest) ?? [];
+  const ordered = isUsual ? withBlindBeforeServer(rest) : rest;
+  const [, words = rest, to] = (isUsual ? USUAL_SERVER : SERVER).exec(ordered) ?? [];
   const command = typedCommand(commands, words);
   const node: NodeId | undefined = sender ?? scenario.clients[0];
   const isRequest = sender !== undefined || (isCommand(commands, command) && (isUsual || !mayBeFault(commands, words)));
@@ -159,6 +170,7 @@ function readRequest({ plugin: { commands }, scenario }: Branch, text: string): 
   return {
     choices: [{ type: 'request', node, command, ...(to !== undefined && { to }) }],
     anyClient: sender === undefined,
+    isTyped: true,
   };
 }
 

@@ -124,6 +124,37 @@ describe('an edit', () => {
     expect(scriptOf(lab)).toEqual(['100 request c1>n1 get b', '100 request c1>n1 put b 2']);
   });
 
+  test.each([
+    ['write x = 2 on n1', '2'],
+    ['write x = 2', '2'],
+    ['c1: write x = 2', '2'],
+    ['write x = 2 blind on n1', ['1', '2']],
+    ['write x = 2 on n1 blind', ['1', '2']],
+    ['request c1>n1 put x 2', ['1', '2']],
+  ])('on the ring, “%s” after another write leaves %j', async (action, value) => {
+    const lab = await idleLab(ring, { ...openingScenario(ring).scenario, plan: [], disks: {} }, 100);
+    expect(await submitStep(lab, null, { time: '1s', action })).toBeNull();
+    await submitStep(lab, null, { time: '500', action: 'write x = 1' });
+    await submitStep(lab, null, { time: '2s', action: 'read x' });
+    await goTo(lab, 2_500);
+    expect(items(branchOf(lab).histories.at(-1)!.operations).at(-1)!.returned!.result).toEqual(value);
+  });
+
+  test('that names no server is not stranded with a client on the minority’s side', async () => {
+    const lab = await idleLab(raft, story, 700);
+    await lab.choose(parse('partition n3,c1 | n1,n2'));
+    await goTo(lab, 2_000);
+    await submitStep(lab, null, { time: '2s', action: 'write y = 2' });
+    await goTo(lab, 3_000);
+    expect(resultsOf(lab).at(-1)).toBe('put y 2: ok');
+  });
+
+  test.each(['write x =', 'write x= on n1', 'c1: write x ='])('refuses “%s”', async (action) => {
+    expect(await submitStep(await idleLab(raft, story), null, { time: '1s', action })).toBe(
+      'action: the value after “=” is missing, as in “write x = 1”',
+    );
+  });
+
   test('of the script changes the plan, and survives in a link', async () => {
     const lab = await crashAndRestart();
     await submitStep(lab, 0, { time: '0.5 s', action: 'write y = 7 on the leader' });

@@ -13,7 +13,7 @@ export function planProblem(scenario: Scenario): Sentence | null {
   const keys = new Map<string, { readonly written: number; readonly replaced: number }>();
   /** How many writes of a key came before a client's latest read of it, keyed like `c1 x`. */
   const read = new Map<string, number>();
-  for (const [client, command] of plannedRequests(scenario, ringCommands)) {
+  for (const [client, command, readsFirst] of plannedRequests(scenario, ringCommands)) {
     const key = keyOf(command);
     if (key === null) continue;
     const { written, replaced } = keys.get(key) ?? { written: 0, replaced: 0 };
@@ -21,6 +21,7 @@ export function planProblem(scenario: Scenario): Sentence | null {
       read.set(`${client} ${key}`, written);
       continue;
     }
+    if (readsFirst && command.blind !== true) read.set(`${client} ${key}`, written);
     const seen = command.blind === true ? 0 : (read.get(`${client} ${key}`) ?? 0);
     const next = { written: written + 1, replaced: Math.max(replaced, seen) };
     if (next.written - next.replaced > MAX_VALUES_PER_KEY)

@@ -1,16 +1,15 @@
 /** The requests on the card of a server of the ring. */
-import { valueAt } from '#base/key-table.ts';
 import type { ActionContext, ActionOffer, Actions, RouteContext } from '#model/actions.ts';
 import type { NodeId } from '#model/protocol.ts';
-import { contactsOf, runningAmong } from '#model/reach.ts';
+import { contactsOf, runningAmong, runningStates } from '#model/reach.ts';
 import { isAdmin, isRingCommand, isWrite } from '#protocols/ring/node/commands.ts';
 import { statusOf, type Status } from '#protocols/ring/node/membership.ts';
 import { positionOf, routesOf } from '#protocols/ring/node/routes.ts';
 import { booleanSetting, conflicts, quorumOf } from '#protocols/ring/node/settings.ts';
-import type { RingClientState, ServerState } from '#protocols/ring/node/state.ts';
+import type { ServerState } from '#protocols/ring/node/state.ts';
+import { readBeforeWrite } from '#protocols/ring/read-first.ts';
 import { ringCommands } from '#protocols/ring/text/commands.ts';
 import { keyValueOffers } from '#protocols/shared/client/view/actions.ts';
-import { covers, join } from '#protocols/shared/conflicts/node/dvv.ts';
 import { opOf } from '#protocols/shared/kit/node/command.ts';
 
 export const ringActions: Actions = {
@@ -49,9 +48,10 @@ export const ringActions: Actions = {
       const reached = contactsOf(world, id, booleanSetting(env, 'sloppy') ? members : replicasAt(id));
       return reached.length >= quorumOf(env, isWrite(command) ? 'put' : 'get');
     });
-    const readFirst = (client: NodeId) =>
-      isWriting(client, context, command.key) ? `get ${command.key}` : missingRead(client, context, command.key);
-    return { servers, fallbacks: members, ...(isWrite(command) && !command.blind && { readFirst }) };
+    const readFirst = (client: NodeId) => missingRead(client, context, command.key);
+    const keepsSiblings = members.every((id) => conflicts(stateOf(id).env) === 'siblings');
+    const replacesVersions = isWrite(command) && !command.blind && keepsSiblings;
+    return { servers, fallbacks: members, ...(replacesVersions && { readFirst }) };
   },
   adaptExample(example, context) {
     if (opOf(ringCommands.parse(example)) !== 'join') return example;
@@ -62,23 +62,8 @@ export const ringActions: Actions = {
   },
 };
 
-/** A write replaces only the versions that its client has read (Dynamo §4.4), so the client reads any that it lacks. */
 function missingRead(client: NodeId, { world, scenario }: RouteContext, key: string): string | null {
-  const state = world.nodes[client]?.state as RingClientState | null | undefined;
-  const seen = valueAt(state?.contexts, key)?.context ?? [];
-  const isBehind = runningAmong(world, scenario.servers).some((server) => {
-    const { env, disk } = world.nodes[server]!.state as ServerState;
-    const item = valueAt(disk.store, key)?.item;
-    return item != null && conflicts(env) === 'siblings' && !join(item).every((dot) => covers(seen, dot));
-  });
-  return isBehind ? `get ${key}` : null;
-}
-
-/** Whether the client has a pending write of the key, with which its next write would conflict. */
-function isWriting(client: NodeId, { world }: RouteContext, key: string): boolean {
-  const state = world.nodes[client]?.state as RingClientState | null | undefined;
-  if (state?.current == null || conflicts(state.env) !== 'siblings') return false;
-  return [state.current, ...state.queue].some(({ command }) => isWrite(command) && command.key === key);
+  return readBeforeWrite(key, world.nodes[client]?.state, runningStates(world, scenario.servers));
 }
 
 /** The status of `server` as far as `observer` knows. */

@@ -8,6 +8,7 @@ import { clientsOf, isAttached } from '#app/run/branch.ts';
 import type { Dialog } from '#app/state.ts';
 import { toHalfWidth } from '#base/half-width.ts';
 import type { Language } from '#model/language.ts';
+import { requireValue } from '#model/plan-words.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { errorSentence, sentenceIn } from '#model/sentence.ts';
 import type { CommandLanguage } from '#model/spec.ts';
@@ -161,6 +162,8 @@ function commandError(command: string, commands: CommandLanguage, language: Lang
   const strings = dialogStrings[language].request;
   const error = command === '' ? null : inputError(() => commands.parse(command), language);
   if (error === null) return null;
+  const noValue = inputError(() => requireValue(`write ${command.replace(/^(?:write|set)\s+/i, '')}`), language);
+  if (noValue !== null) return noValue;
   const plain = toHalfWidth(command);
   if (isCommand(commands, typedCommand(commands, plain))) return strings.halfWidth(plain);
   const guess = guessCommand(commands, command);

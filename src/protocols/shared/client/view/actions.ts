@@ -1,9 +1,8 @@
 /** The write and the read that every server of a key-value store offers. */
 import { nextNumber, type ActionContext, type ActionOffer } from '#model/actions.ts';
-import { clientsIn, isSendingTraffic } from '#model/clients.ts';
+import { clientsIn, hasSession, isSendingTraffic } from '#model/clients.ts';
 import type { NodeId } from '#model/protocol.ts';
-import { contactsOf } from '#model/reach.ts';
-import type { ClientState } from '#protocols/shared/client/node/client.ts';
+import { isInMinority } from '#model/reach.ts';
 
 export function keyValueOffers(to: NodeId, { scenario, world, used, keys }: ActionContext): readonly ActionOffer[] {
   if (world.nodes[to]!.status === 'down') return [];
@@ -13,9 +12,9 @@ export function keyValueOffers(to: NodeId, { scenario, world, used, keys }: Acti
   // Traffic writes 1, 4, 7 and so on to x, and the user's write should be told apart from those.
   const value = hasTraffic && next % 3 === 1 ? next + 1 : next;
   // A minority cannot open a session, so only a client that has one gets as far as sending its write.
-  const isInMinority = contactsOf(world, to, scenario.servers).length * 2 <= scenario.servers.length;
-  const hasSession = (id: NodeId): boolean => (world.nodes[id]!.state as ClientState | null)?.session != null;
-  const preferred = isInMinority ? clientsIn(world, scenario).filter(hasSession) : [];
+  const preferred = isInMinority(world, to, scenario.servers)
+    ? clientsIn(world, scenario).filter((id) => hasSession(world, id))
+    : [];
   return [
     { kind: 'write', about: `${key} = ${value}`, request: { to, command: `put ${key} ${value}`, preferred } },
     { kind: 'read', about: key, request: { to, command: `get ${key}` } },

@@ -10,12 +10,15 @@ import type { Scenario } from '#model/trace.ts';
  */
 export const MAX_VALUES_PER_KEY = 1_000;
 
-/** Yields the plan's requests in order. */
-export function* plannedRequests({ plan }: Scenario, commands: CommandLanguage): Generator<readonly [NodeId, Plain]> {
+/** Yields the plan's requests in order, each with whether it is routed. */
+export function* plannedRequests(
+  { plan }: Scenario,
+  commands: CommandLanguage,
+): Generator<readonly [NodeId, Plain, boolean]> {
   for (const [, choice] of plan) {
     if (choice.type !== 'request') continue;
     try {
-      yield [choice.node, commands.parse(choice.command)];
+      yield [choice.node, commands.parse(choice.command), choice.routed === true];
     } catch (error) {
       // The client reports the mistake when it gets the command.
       if (!(error instanceof TextError)) throw error;
