@@ -10,6 +10,7 @@ import type { Language } from '#model/language.ts';
 import type { Millis } from '#model/protocol.ts';
 import { eventTitle } from './first-event.ts';
 import { resultValue } from './meanings.ts';
+import { comparableIds } from './operation-ids.ts';
 import { violatedAt } from './summary.ts';
 import { comparisonStrings } from './strings/en.ts';
 
@@ -52,17 +53,13 @@ export function milestonesAt(branch: Branch, seq: number, language: Language): r
     add('sighting', property, '', strings.seen(propertyTitle(plugin, language, property)), null);
   for (const effect of effects) {
     if (effect.type === 'reply') {
+      const id = comparableIds(branch, seq)(effect.op);
+      if (id === null) continue;
       const operation = pendingOperation(histories[seq - 1]!, effect.op);
       const command = operation === undefined ? effect.op : valueText(plugin, operation.command);
       const told = answer(effect.outcome, effect.result);
       const value = operation === undefined ? effect.result : resultValue(plugin, operation.command, effect.result);
-      add(
-        'answer',
-        effect.op,
-        answer(effect.outcome, value),
-        strings.answered(node!, command, told),
-        strings.unanswered,
-      );
+      add('answer', id, answer(effect.outcome, value), strings.answered(node!, command, told), strings.unanswered);
     } else if (effect.type === 'fact' && effect.fact.type === 'leads')
       add('leader', '', node!, strings.leads(node!), strings.noLeader);
     else if (

@@ -9,6 +9,7 @@ import { PROMISES } from '#checks/properties.ts';
 import type { PropertyResult } from '#checks/property-states.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Millis, OpId } from '#model/protocol.ts';
+import { comparableIds } from './operation-ids.ts';
 import { longestWithoutService, roundTrips } from './service.ts';
 
 export type Position = Pick<RunState, 'branch' | 'cursor'>;
@@ -27,6 +28,8 @@ export interface Summary {
   readonly responseTime: Millis | null;
   readonly withoutService: Millis;
   readonly operations: readonly Operation[];
+  /** The id under which an operation is compared with the other run's, or null if it is not compared. */
+  readonly comparableId: (op: OpId) => OpId | null;
 }
 
 export function summaryAt({ branch, cursor }: Position, time: Millis): Summary {
@@ -46,6 +49,7 @@ export function summaryAt({ branch, cursor }: Position, time: Millis): Summary {
     responseTime: mean(served.map(({ invoked, returned }) => returned!.at - invoked.at)),
     withoutService: longestWithoutService(operations, time),
     operations,
+    comparableId: comparableIds(branch, cursor),
   };
 }
 

@@ -105,7 +105,10 @@ function stateText({ state, unchecked, exemption }: PropertyResult, language: La
 /** Lists the latest operations, giving priority to those whose results differ between the runs. */
 function operationRows(summaries: Pair<Summary>, language: Language): { rows: readonly Row[]; total: number } {
   const { answer, table: strings } = comparisonStrings[language];
-  const byId = mapPair(summaries, ({ operations }) => new Map(operations.map((one) => [one.op, one])));
+  const byId = mapPair(summaries, ({ operations, comparableId }) => {
+    const compared = operations.filter(({ op }) => comparableId(op) !== null);
+    return new Map(compared.map((one) => [comparableId(one.op)!, one]));
+  });
   const ids = [...new Set(byId.flatMap((operations) => [...operations.keys()]))];
   const told = (op: string) =>
     mapPair(summaries, ({ plugin }, side) => {

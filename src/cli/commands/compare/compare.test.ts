@@ -50,6 +50,13 @@ test.each([
   expect(await call(`compare ${line} --until 700ms`)).toMatchObject({ code: 0, err: expect.stringContaining(warning) });
 });
 
+test('the ring’s read before a write is not compared with the other run’s write', { tags: 'slow' }, async () => {
+  const { out, err } = await call('compare raft ring --plan "1s write x = 1; 2s write x = 2; 3s read x" --until 4s');
+  expect(out).toMatch(/c1\.2 put x 2 +ok +ok\n +c1\.3 get x +ok 2 +ok 2\n/);
+  expect(out).not.toContain('“get x” returned');
+  expect(err).toBe('');
+});
+
 test('a pending operation counts as time without service', { tags: 'slow' }, async () => {
   const { runs } = await documentOf('raft --b-plan majority.txt --until 1s');
   expect(runs).toMatchObject([{ withoutService: 0 }, { withoutService: 400, roundTrips: null }]);
