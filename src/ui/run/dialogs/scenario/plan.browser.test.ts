@@ -70,16 +70,16 @@ test(
 test(
   'a request that waits gets a warning, and the dialog accepts the suggested lines',
   async () => {
-    const first = '1s request c1 put x 1\n1s request c2 put x 2';
-    const advice = ['1000ms client c3 at n1', '1000ms request c3 put x 3'];
+    const first = '1s request c1>n1 put x 1\n1s request c2 put x 2';
+    const advice = ['1001ms client c3 at n2', '1001ms request c3>n2 put x 3'];
     const warning = page.getByText(`write “${advice[0]}” and “${advice[1]}”`);
     lab.openDialog({ type: 'scenario' });
-    await plan.fill(`${first}\n1s write x = 3`);
+    await plan.fill(`${first}\n1001ms write x = 3 on n2`);
     await expect.element(warning, PATIENT).toBeVisible();
     await plan.fill([first, ...advice].join('\n'));
     await expect.element(warning, PATIENT).not.toBeInTheDocument();
     expect(page.getByRole('button', { name: /^Comment out/ }).query()).toBeNull();
-    await plan.fill(`${first}\n1s write x = 3`);
+    await plan.fill(`${first}\n1001ms write x = 3 on n2`);
     await start.click();
     await expect.element(plan, PATIENT).not.toBeInTheDocument();
     await expect.element(warning, PATIENT).toBeVisible();
