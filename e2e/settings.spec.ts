@@ -22,6 +22,17 @@ test('a refused value leaves its field, and the page says why', async ({ lab, pa
   await expect(voters).toBeFocused();
 });
 
+test('Servers per group shows the value in use, and adds servers', async ({ lab, page }) => {
+  await lab.open('#/sharded/second-join');
+  await lab.openRules('Settings');
+  const replicas = page.getByRole('textbox', { name: 'Servers per group' });
+  await expect(replicas).toHaveValue('1');
+  await replicas.fill('2');
+  await replicas.press('Enter');
+  await expect(page.locator(lab.node('n7'))).toBeVisible();
+  await expect(replicas).toHaveValue('2');
+});
+
 test('Compare with offers the product’s settings, and B has the servers of its title', async ({ lab, page }) => {
   await lab.open('#/balancer/three-users');
   await lab.command('Compare with');

@@ -71,7 +71,7 @@ test.each<[RunOptions, string]>([
   [{ settings: { groups: 2 } }, 'skipped-config'],
   [{ settings: { groups: 3 } }, 'hasty-abort'],
   [{ settings: { groups: 4 } }, 'hasty-abort'],
-  [{ settings: { replicas: 2 } }, ''],
+  [{ settings: { replicas: 2 } }, 'hasty-abort'],
   [{ settings: { replicas: 3 } }, 'second-join leave ring-join needless-moves skipped-config'],
   [{ servers: 4 }, 'controller-partition old-map hasty-abort'],
   [{ servers: 7 }, ''],

@@ -54,7 +54,8 @@ export async function describeStart(
 ): Promise<readonly string[]> {
   const notes = provenance?.startNotes;
   if (notes === undefined) return [];
-  if (plugin.startModel === undefined) return notes.map((note) => note[LANGUAGE]);
+  if (plugin.startModel === undefined || Object.keys(scenario.disks).length === 0)
+    return notes.map((note) => note[LANGUAGE]);
   const model = await plugin.startModel();
   const servers = scenario.servers.map((id) => {
     const disk = (scenario.disks[id] ?? {}) as DiskFields;

@@ -6,6 +6,7 @@ import { parse, print } from '#model/text.ts';
 import { plugins } from '#protocols/index.ts';
 import raft from '#protocols/raft/index.ts';
 import { idleLab } from '#testing/app/idle-lab.ts';
+import { commandLine } from '#testing/command-line/command-line.ts';
 import { decodeLink, encodeLink, packJson, unpackJson } from './codec.ts';
 import { plain } from './checked.ts';
 import { readFile, writeFile } from './file.ts';
@@ -45,6 +46,12 @@ describe('a file', () => {
     const opened = await edited(clicked, 'ms crash n3', 'ms crash n2');
     expectGuessed(opened);
     expect(print(opened.shared!.trace.script[0]![2])).toBe('crash n2');
+  });
+
+  test('whose steps are wrong still replays on the command line, with a warning', { tags: 'slow' }, async () => {
+    const files = { 'run.lab.json': writeFile(raft, clicked).replace('crash leader', 'pause leader') };
+    const { code, err } = await commandLine('replay run.lab.json', { plugins, files });
+    expect([code, err.trim().split('\n')]).toEqual([0, [expect.stringContaining('steps do not match')]]);
   });
 
   test.each([

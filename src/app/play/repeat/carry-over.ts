@@ -21,7 +21,7 @@ export interface CarriedOver {
   readonly leftOut: readonly string[];
 }
 
-export interface CarryOptions {
+interface CarryOptions {
   /** The user's steps in time order. By default, they are the clicks of the original. */
   readonly steps?: readonly Step[];
   /** The new run includes every event up to this time, or up to its last step if that is later. */

@@ -35,7 +35,7 @@ export interface WantedStep {
   };
 }
 
-export interface Realised extends CarriedOver {
+interface Realised extends CarriedOver {
   readonly steps: Steps;
 }
 
