@@ -1,4 +1,5 @@
 import type { Lab } from '#app/lab.ts';
+import { runOnScreen } from '#app/play/handout.ts';
 import { controllerOf } from '#app/play/stepping/controller.ts';
 import type { PluginSource } from '#model/plugin.ts';
 import { entryState } from './history.ts';
@@ -13,6 +14,8 @@ export function connectWork(lab: Lab, plugins: readonly PluginSource[]): void {
     plugins,
     readParameters: () => `${controller.linkParameters}&open=${screenPlaceOf(lab)}`,
     async resumeMode(parameters) {
+      // Redo can return to a handout, whose remarks have taken the place of the guide.
+      if (runOnScreen(lab) !== null) return controller.guide?.end();
       // A player that is still in memory comes back with its run.
       const isMissing = /^&(?!open=)/.test(parameters) && controller.linkParameters === '';
       if (isMissing) await (await loadReturn()).resumeMode(lab, plugins, parameters);
