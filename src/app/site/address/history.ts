@@ -11,7 +11,7 @@ const PERIOD_MS = 5000;
 const MAX_AT_ONCE = 5;
 const DRAFT = 'address';
 
-/** The latest change of the address, which may still be waiting. */
+/** A tool page's latest change of the address. The tab keeps it, because the user may leave or reload before it takes effect. */
 interface Change {
   readonly from: string;
   readonly to: { readonly hash: string; readonly state: object | null };
@@ -52,11 +52,6 @@ export function delayOfEdit(now = Date.now()): number {
   return 0;
 }
 
-/** Call this before the address changes to `to`, or has to wait. The user may leave or reload before it takes effect. */
-function recordChange(drafts: Drafts, to: Change['to'], isWritten: boolean): void {
-  drafts.set(DRAFT, { from: location.hash, to, isWritten } satisfies Change);
-}
-
 /** Call this before an address is read. A reload ignores what was written while it was loading. */
 export function completeChange(drafts: Drafts, isReload = false): void {
   const change = drafts.get<Change>(DRAFT);
@@ -77,7 +72,7 @@ export function updateAddress(drafts: Drafts, hash: string, state: object = entr
   const finish = (): void => {
     waiting = null;
     if (location.hash !== change.from) return;
-    recordChange(drafts, change.to, true);
+    drafts.set(DRAFT, { ...change, isWritten: true });
     replaceEntry(hash, state);
   };
   cancelUpdate();
