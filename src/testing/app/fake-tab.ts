@@ -108,6 +108,12 @@ export class FakeTab {
     await this.page.wait(ms, () => this.drain());
   }
 
+  /** The page loads its code for links and storage at the first sign of a user. */
+  async movePointer(): Promise<void> {
+    this.page.queueEvent(new Event('pointermove'));
+    await this.focus();
+  }
+
   /** Follows a link to a fragment. */
   async visit(hash: string): Promise<void> {
     await this.focus();

@@ -1,5 +1,4 @@
 /** What a walk does with the browser: links, reloads, its history, a second tab and storage that fails. */
-import { readingOf } from '#app/narration/rounds/stops.ts';
 import { runOnScreen } from '#app/play/handout.ts';
 import { isWorthKeeping } from '#app/play/stepping/mode.ts';
 import { linkTo } from '#app/site/address/address.ts';
@@ -14,14 +13,6 @@ import { pick, type Action, type Walker } from './walker.ts';
 
 /** Room for a history entry's ids, but not for a run. */
 const SMALL_STATE_LENGTH = 300;
-
-/** A link leaves the introduction out. Its receiver is on their own, and sees a finished round in place of a caption. */
-async function viewOfReceiver({ controller, state: { branch } }: Walker, sent: Snapshot): Promise<Snapshot> {
-  if (controller.guide?.address !== '') return sent;
-  if (sent.kind !== 'round') return { ...sent, isFreePlay: true };
-  const finished = (await readingOf(branch, 'en')).latest(branch, sent.cursor);
-  return { ...sent, isFreePlay: true, text: finished?.round.text ?? '' };
-}
 
 /** An introduction that the visitor has only watched starts again, or gives way to a story. */
 function isOnlyWatching({ state, controller }: Walker): boolean {
@@ -45,26 +36,24 @@ async function leaveTab(walker: Walker): Promise<Snapshot> {
 export async function reload(walker: Walker, before: Snapshot): Promise<void> {
   const { tab, model } = walker;
   if (isOnlyWatching(walker)) return;
-  const expected = await viewOfReceiver(walker, before);
   const asks = await tab.asksBeforeLeaving();
   if (mayHaveFailed(walker) && asks) return walker.check('Storage', null);
   walker.check('Reload', asks ? 'the browser asks first, although nothing would be lost' : null);
   await tab.reload();
   if (model.hasFailedStorage) {
-    await walker.expect('Storage', expected, WORK);
+    await walker.expect('Storage', before, WORK);
     model.workspaces.clear();
     model.begin(await walker.look());
-  } else await walker.expect('Reload', expected, EVERYTHING);
+  } else await walker.expect('Reload', before, EVERYTHING);
   await walker.observe();
 }
 
 /** Opens the link to the screen in a new tab. */
 async function sendLink(walker: Walker, before: Snapshot, prepare?: (tab: FakeTab) => void): Promise<TabModel> {
-  const expected = await viewOfReceiver(walker, before);
   const parts = runOnScreen(walker.lab) === null ? ([...RUNS, 'rows', 'view'] as const) : HANDOUT;
   const { fragment } = await linkTo(walker.lab);
   const receiver = new TabModel(await walker.tab.browser.openTab(`#${fragment}`, prepare));
-  await walker.expect('Link', expected, parts, receiver.tab);
+  await walker.expect('Link', before, parts, receiver.tab);
   receiver.begin(await walker.look(receiver.tab));
   return receiver;
 }
@@ -74,6 +63,7 @@ async function traverse(walker: Walker, direction: 'back' | 'forward'): Promise<
   await leaveTab(walker);
   const { entry } = tab.history;
   await tab[direction]();
+  if (walker.state.page !== null) await tab[direction === 'back' ? 'forward' : 'back']();
   if (tab.history.entry === entry) return;
   const known = model.workspaces.get(tab.history.entry);
   if (known === undefined) return model.begin(await walker.look());
@@ -100,9 +90,9 @@ export const BROWSING = {
   },
   async duplicate(walker) {
     if (isOnlyWatching(walker) || walker.model.hasFailedStorage) return;
-    const expected = await viewOfReceiver(walker, await leaveTab(walker));
+    const before = await leaveTab(walker);
     await walker.moveTo(walker.model.copyFor(await walker.tab.duplicate()));
-    await walker.expect('Reload', expected, EVERYTHING);
+    await walker.expect('Reload', before, EVERYTHING);
   },
   async otherTab(walker) {
     const { model, other } = walker;
@@ -130,11 +120,10 @@ export const BROWSING = {
   async page(walker, _, option) {
     if (isOnlyWatching(walker) || mayHaveFailed(walker)) return;
     const before = await leaveTab(walker);
-    const expected = option % 2 === 0 ? before : await viewOfReceiver(walker, before);
     await walker.tab.visit('#/learn');
     if (option % 2 === 1) await walker.tab.reload();
     await walker.tab.back();
-    await walker.expect('Moving', expected, EVERYTHING);
+    await walker.expect('Moving', before, EVERYTHING);
   },
   /** Uses the header's tabs to go to another subject and back. */
   async tab(walker, before, option) {

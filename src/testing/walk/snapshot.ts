@@ -1,5 +1,6 @@
 /** All that the user can see of their work, read as the page reads it. */
 import type { Lab } from '#app/lab.ts';
+import { readingOf } from '#app/narration/rounds/stops.ts';
 import { comparisonOf } from '#app/play/compare/comparison-status.ts';
 import { handoutOf, runOnScreen } from '#app/play/handout.ts';
 import { stepsOf } from '#app/play/repeat/step-list.ts';
@@ -22,6 +23,8 @@ export type Part = (typeof EVERYTHING)[number];
 
 export interface Snapshot extends View {
   readonly subject: string;
+  /** Set in the introduction, which lasts only as long as its player. After that, the user sees this instead. */
+  readonly withoutIntroduction: View | null;
   readonly undoable: number;
   readonly redoable: number;
   readonly parts: Readonly<Record<Exclude<Part, 'view'>, readonly string[]>>;
@@ -43,6 +46,15 @@ function listSetup(lab: Lab): readonly string[] {
 function listSteps(lab: Lab): readonly string[] {
   const actions = listedActions(lab);
   return stepsOf(branchOf(lab)).map(({ at }, index) => `${at} ${actions[index]}`);
+}
+
+/** The user is then on their own, and sees a finished round in place of a caption. */
+async function leaveIntroduction(lab: Lab, view: View): Promise<View | null> {
+  if (controllerOf(lab).guide?.address !== '') return null;
+  if (view.kind !== 'round') return { ...view, isFreePlay: true };
+  const branch = branchOf(lab);
+  const finished = (await readingOf(branch, 'en')).latest(branch, view.cursor);
+  return { ...view, isFreePlay: true, text: finished?.round.text ?? '' };
 }
 
 export async function takeSnapshot(lab: Lab): Promise<Snapshot> {
@@ -76,13 +88,15 @@ export async function takeSnapshot(lab: Lab): Promise<Snapshot> {
     role: [controllerOf(lab).role, `locked: ${comparisonOf(lab).getState()?.store.getState().locked}`],
     undo: [`${undoable} to undo`, `${redoable} to redo`],
   };
-  return { ...view, subject: branch.scenario.protocol, undoable, redoable, parts };
+  const withoutIntroduction = await leaveIntroduction(lab, view);
+  return { ...view, withoutIntroduction, subject: branch.scenario.protocol, undoable, redoable, parts };
 }
 
 /** Describes the first difference in these parts, or returns null. */
 export function compareSnapshots(expected: Snapshot, actual: Snapshot, parts: readonly Part[]): string | null {
+  const view = (actual.withoutIntroduction === null && expected.withoutIntroduction) || expected;
   const differences = parts.map((part) =>
-    part === 'view' ? compareViews(expected, actual) : compareLines(part, expected.parts[part], actual.parts[part]),
+    part === 'view' ? compareViews(view, actual) : compareLines(part, expected.parts[part], actual.parts[part]),
   );
   return differences.find((difference) => difference !== null) ?? null;
 }

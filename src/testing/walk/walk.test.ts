@@ -1,21 +1,11 @@
 /** @module-tag slow */
 import { afterEach, expect, test, vi } from 'vitest';
 import { Controller } from '#app/play/stepping/controller.ts';
-import { planWalk, shrinkWalk, takeWalk, type ActionName, type Walk } from './walk.ts';
+import { parseWalk, planWalk, shrinkWalk, takeWalk } from './walk.ts';
 
 afterEach(() => void vi.restoreAllMocks());
 
-/** Reads a walk as the soak prints it. */
-function parseWalk(text: string): Walk {
-  const [start = '', ...words] = text.split(' ');
-  const steps = words
-    .map((word) => word.split(':'))
-    .map(([action, option = 0]) => [action as ActionName, Number(option)] as const);
-  return { start, steps };
-}
-
-// The page does not keep these invariants yet.
-test.fails.each([1, 2, 3, 4, 5])('the walk with seed %i finds nothing', async (seed) => {
+test.each([1, 2, 3, 4, 5])('the walk with seed %i finds nothing', async (seed) => {
   expect(await takeWalk(await planWalk(seed))).toBeNull();
 });
 
@@ -30,6 +20,8 @@ test.each([
   ['Next round moves on right after an action during Play', 'paxos/stale-promise play:7 crash:47 next'],
   ['Next round returns to a detour from the opening', 'introduction request:41 backNext'],
   ['a link names a story whose rule a task has switched on', 'two-phase/late-vote-broken end task size:2 size:1 link'],
+  ['Redo of a first remark ends the guide again', 'paxos/ballot-reuse remark undoRedo:2'],
+  ['a comparison’s link names the story of an edited run', 'paxos/ballot-reuse editStep:47 compare:27 link'],
 ])('%s', async (_, text) => {
   expect(await takeWalk(parseWalk(text))).toBeNull();
 });

@@ -14,11 +14,11 @@ import { Walker, type Action, type Counts } from './walker.ts';
 
 const ACTIONS = { ...MOVES, ...CLICKS, ...EDITS, ...UNDOING, ...BROWSING } satisfies Record<string, Action>;
 
-export type ActionName = keyof typeof ACTIONS;
+type ActionName = keyof typeof ACTIONS;
 
 type Step = readonly [action: ActionName, option: number];
 
-export interface Walk {
+interface Walk {
   /** A scenario such as `raft/new-leader`, or `introduction`. */
   readonly start: string;
   readonly steps: readonly Step[];
@@ -79,6 +79,15 @@ export async function planWalk(seed: number): Promise<Walk> {
   return { start: isIntroduction ? 'introduction' : `${subject}/${id}`, steps };
 }
 
+/** Reads a walk as the soak prints it. */
+export function parseWalk(text: string): Walk {
+  const [start = '', ...words] = text.split(' ');
+  const steps = words
+    .map((word) => word.split(':'))
+    .map(([action, option = 0]) => [action as ActionName, Number(option)] as const);
+  return { start, steps };
+}
+
 export async function takeWalk({ start, steps }: Walk, counts: Counts = new Map()): Promise<Failure | null> {
   const browser = new FakeBrowser();
   let taken = 0;
@@ -99,12 +108,15 @@ async function takeStep(walker: Walker, [action, option]: Step): Promise<void> {
   if (walker.lab.paired !== null && !IN_COMPARISON.has(action)) return;
   const before = walker.model.workspace.latest;
   const isGuided = walker.controller.guide !== null;
+  await walker.tab.movePointer();
   await ACTIONS[action](walker, before, option);
+  walker.lab.screen.work.endTyping();
   await walker.tab.wait(PAUSE_MS);
   const after = await walker.observe();
   const { problem } = walker.state;
-  // A notice of the kind `choice` explains why an action was not possible.
-  walker.check('Action', problem === null || problem.kind === 'choice' ? null : `${problem.title} ${problem.detail}`);
+  // A notice of the kind `choice` explains why an action was not possible, and one of the kind `storage` tells of a second draft.
+  const isExpected = problem === null || problem.kind === 'choice' || problem.kind === 'storage';
+  walker.check('Action', isExpected ? null : `${problem.title} ${problem.detail}`);
   if (action === 'rule' || action === 'size' || action === 'restart')
     walker.check('Story', after.story === before.story ? null : 'it is forgotten');
   if (action in MOVES && !isGuided) walker.check('Moving', describeEdit(before, after));
