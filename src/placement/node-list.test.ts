@@ -70,6 +70,8 @@ test.each([
   ['1,300\n2,100', "line 1: '1,300' cannot be read as a node"],
   ['a\nb 0', "line 2: 'b=0' is not a valid node"],
   ['a:1,5,b', "'5' is a number among names"],
+  ['10.0.0.1:11211,300', "'300' is a number among names"],
+  ['cache 6', "'cache 6' cannot be read as a node"],
   ['a, b c', "'b c' cannot be read as a node"],
   ['a,b:50%', "'b:50%' cannot be read as a node"],
   ['{"nodes": ["a", "b"], "port": 1}', 'cannot be read as a node'],

@@ -59,7 +59,7 @@ export function splitNodeList(text: string, source = ''): readonly NodeEntry[] {
   if (last && others.length > 0 && TOTAL.test(last.text)) throw refuseEntry('total-row', others.at(-1)!);
   // Numbers may be names, but one among other names is probably a weight, or comes from a decimal comma.
   const number = entries.find((entry) => NUMBER.test(entry.text));
-  if (number && entries.some((entry) => !/^[\d.]+(?:[:=][\d.]+)?$/.test(entry.text)))
+  if (number && entries.some((entry) => !NUMBER.test(entry.text.split(/[:=]/)[0]!)))
     throw refuseEntry('number-among-names', number);
   return entries;
 }
@@ -177,7 +177,9 @@ function readCell(row: NodeEntry, cell: string): NodeEntry {
 function readWeighted(row: NodeEntry, word: string, digits: string): NodeEntry {
   const name = readName(row, word).text;
   const number = Number(unquote(digits));
-  if (name.includes('=')) throw refuseEntry('not-a-node', row);
+  // Typed on one line, `cache 6` may just as well be a name.
+  const mayBeName = row.line === null && !hasPort(name) && !isAddress(name);
+  if (mayBeName || name.includes('=')) throw refuseEntry('not-a-node', row);
   if (!hasPort(name) && isPort(number) && (number >= MIN_PORT || isAddress(name)))
     throw refuseEntry('port-or-weight', row, { name, number });
   return { ...row, text: `${name}=${number}` };
