@@ -13,15 +13,23 @@ function createFolder(): (name?: string) => string {
 const read = (path: string) => fs.readFileSync(path, 'utf8');
 
 describe.skipIf(process.platform === 'win32')('output files (skipped on Windows)', () => {
-  test('a replaced file keeps its mode, and a reader of the old file still sees all of it', () => {
+  test.each([3, 255])('a replaced file keeps its mode, and its reader sees all of it (name of %i bytes)', (length) => {
+    const name = 'r'.repeat(length);
     const at = createFolder();
-    fs.writeFileSync(at('run'), 'old', { mode: 0o600 });
-    const reader = fs.openSync(at('run'), 'r');
+    fs.writeFileSync(at(name), 'old', { mode: 0o600 });
+    const reader = fs.openSync(at(name), 'r');
     onTestFinished(() => fs.closeSync(reader));
-    replaceFile(at('run'), 'new');
-    expect([read(at('run')), fs.readFileSync(reader, 'utf8')]).toEqual(['new', 'old']);
-    expect(fs.statSync(at('run')).mode & 0o777).toBe(0o600);
-    expect(fs.readdirSync(at())).toEqual(['run']);
+    replaceFile(at(name), 'new');
+    expect([read(at(name)), fs.readFileSync(reader, 'utf8')]).toEqual(['new', 'old']);
+    expect(fs.statSync(at(name)).mode & 0o777).toBe(0o600);
+    expect(fs.readdirSync(at())).toEqual([name]);
+  });
+
+  test('a new file may have the longest name that the file system allows', () => {
+    const at = createFolder();
+    createFile(at('r'.repeat(255)), 'new');
+    expect(fs.readdirSync(at()).map((name) => read(at(name)))).toEqual(['new']);
+    expect(() => replaceFile(at('r'.repeat(256)), 'new')).toThrow('ENAMETOOLONG');
   });
 
   test('a symbolic link stays a link, whether or not its target exists', () => {

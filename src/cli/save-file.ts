@@ -1,12 +1,15 @@
 /** Writes output files, so that a failed save leaves the previous file as it was. File system errors are not caught. */
+import { randomUUID } from 'node:crypto';
 import {
   accessSync,
   constants,
+  copyFileSync,
   existsSync,
   fstatSync,
   lstatSync,
   readlinkSync,
   realpathSync,
+  renameSync,
   rmSync,
   statSync,
   writeFileSync,
@@ -55,8 +58,27 @@ export function requireWritable(path: string): void {
 export function replaceFile(path: string, text: string): void {
   if (!isReplaceable(path)) return writeFileSync(path, text);
   requireWritable(path);
-  // The library writes its data with one system call, and does not notice if a full disk takes only a part of it.
-  writeFileAtomic.sync(followLinks(path), '', { tmpfileCreated: (temporary) => writeFileSync(temporary, text) });
+  const target = followLinks(path);
+  try {
+    // The library writes its data with one system call, and does not notice if a full disk takes only a part of it.
+    writeFileAtomic.sync(target, '', { tmpfileCreated: (temporary) => writeFileSync(temporary, text) });
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code !== 'ENAMETOOLONG') throw error;
+    replaceUnderLongName(target, text);
+  }
+}
+
+/** The library's temporary file has a longer name than the target, which may be as long as a name can be. */
+function replaceUnderLongName(target: string, text: string): void {
+  const temporary = join(dirname(target), randomUUID());
+  try {
+    // The copy has the file's mode.
+    if (existsSync(target)) copyFileSync(target, temporary);
+    writeFileSync(temporary, text, { flush: true });
+    renameSync(temporary, target);
+  } finally {
+    rmSync(temporary, { force: true });
+  }
 }
 
 /** Throws EEXIST if the name is taken, also if another process takes it at the same time. */
