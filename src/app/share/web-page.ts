@@ -4,8 +4,16 @@ export const RUN_ELEMENT = /<meta\s+name="consensus-lab-run"\s+content="([^"]*)"
 
 /** Reads the link's fragment without running the page. Returns null if the text is not a saved page. */
 export function linkInWebPage(text: string): string | null {
-  if (!/^\s*</.test(text)) return null;
-  return RUN_ELEMENT.exec(text)?.[1]?.replace(/\s/g, '').replaceAll('&amp;', '&') ?? null;
+  return linksInWebPages(text)[0]?.link ?? null;
+}
+
+/** Finds the link of each saved page in a text that may join several. `index` is its position in the text. */
+export function linksInWebPages(text: string): readonly { readonly link: string; readonly index: number }[] {
+  if (!/^\s*</.test(text)) return [];
+  return [...text.matchAll(new RegExp(RUN_ELEMENT, 'g'))].map(({ 1: content, index }) => ({
+    link: content!.replace(/\s/g, '').replaceAll('&amp;', '&'),
+    index,
+  }));
 }
 
 /** What `tools/web-page/loader.ts` tells the lab in a saved page. */

@@ -110,6 +110,26 @@ test('links are graded against a challenge', async () => {
   expect(await results('--challenge 3', [SOLVED, `${SOLVED}&challenge=no-leader`])).toEqual(['passed', 'changed']);
 });
 
+test('each saved page is a submission, named after its file', async () => {
+  const page = (link: string) =>
+    `<!doctype html>\n<meta name="consensus-lab-run" content="${link.split('#')[1]!.replaceAll('&', '&amp;')}">\n`;
+  const [solved, idle] = [page(SOLVED), page(await linkOf(played('')))];
+  const files = { 'in/ann.html': solved, 'bo.html': idle, 'cy.html': '<p>Sorry</p>', 'all.html': solved + idle };
+  const rowsOf = async (sources: string) => {
+    const { out } = await commandLine(`grade ${sources} --challenge two-leaders --json`, { plugins, files });
+    return (JSON.parse(out) as GradeDocument).submissions.map((row) => [row.file, row.line, row.name, row.result]);
+  };
+  expect(await rowsOf('in/ann.html bo.html cy.html')).toEqual([
+    ['in/ann.html', 1, 'ann', 'passed'],
+    ['bo.html', 1, 'bo', 'failed'],
+    ['cy.html', 1, 'cy', 'missing'],
+  ]);
+  expect(await rowsOf('all.html')).toEqual([
+    [undefined, 2, 'all', 'passed'],
+    [undefined, 4, 'all', 'failed'],
+  ]);
+});
+
 test('links are graded against a lesson', async () => {
   const lesson = await prepareLesson(plugins, lessonNamed('figure-8')!, 'en');
   const run = (scenario: Scenario) => linkOf(playOn(firstBranch(lesson.plugin, scenario), lesson.until));
@@ -171,6 +191,8 @@ test.each([
   ['Timestamp,Email Address,Paste the address of your run\n9:00,a@b.example,@', ['2 a@b.example @']],
   ['Student links of week 3,,\n\nId,Name,Work\n1,A,\n2,B,@\nId,Name,Work\n3,C,@', ['4 A null', '5 B @', '7 C @']],
   ['Week 3\nname;link\n"Doe, Jo";@\nB;@', ['3 Doe, Jo @', '4 B @']],
+  ['"Doe, Jo" ,@\n"a" b,@\n"c"" , d" , "@" ', ['1 Doe, Jo @', '2 "a" b @', '3 c" , d @']],
+  ['"Doe, Jo" \t@\n"B"\t\t@', ['1 Doe, Jo @', '2 B @']],
   ['"Jo Doe" @\nRob "B" S @', ['1 "Jo Doe" @', '2 Rob "B" S @']],
   ['Zeit;Abgabe\n9:00;@', ['2 9:00 @']],
   ['A,my link is broken\nB,@', ['1 A my link is broken null', '2 B @']],

@@ -2,20 +2,22 @@
  * `grade`: replays the links that students handed in. An unreadable link becomes a row of the result and does not stop
  * grading.
  */
+import { parse as parsePath } from 'node:path';
 import { parametersOf } from '#app/learn/exercises/link.ts';
 import { guardPieces } from '#base/memory-guard.ts';
-import { singleArgument } from '#cli/arguments.ts';
 import { BadInput, defineCommand, EXIT, table, writeJson, type Context } from '#cli/command.ts';
 import { JSON_FLAG } from '#cli/flags.ts';
 import { isLink, sourcesOfRuns, textOf } from '#cli/input.ts';
 import { cli } from '#cli/strings/strings.ts';
 import { TextError } from '#model/sentence.ts';
 import { findUnreadParts } from '#app/share/link-parts.ts';
-import { linkInWebPage } from '#app/share/web-page.ts';
+import { linksInWebPages } from '#app/share/web-page.ts';
 import { assignmentIn, RESULTS, ungraded, type Assignment, type Grade } from './assignment.ts';
 import { readList, type Submission } from './list.ts';
 
-type Row = Omit<Submission, 'link'> & Grade & { readonly assignment: string | null };
+/** `file` is set if there are several. */
+type Origin = { readonly file?: string };
+type Row = Origin & Omit<Submission, 'link'> & Grade & { readonly assignment: string | null };
 
 /** What `grade --json` prints. */
 export interface GradeDocument {
@@ -30,9 +32,9 @@ const WIDEST = 40;
 
 export const grade = defineCommand({
   name: 'grade',
-  positionals: '<file>',
+  positionals: '<file>…',
   about:
-    'Grades the links that students handed in (a list or a CSV file) by replaying them. Exits with 1 unless all pass.',
+    'Grades the links that students handed in (lists, CSV files or saved pages) by replaying them. Exits with 1 unless all pass.',
   flags: {
     exercise: {
       value: '<link|file>',
@@ -43,16 +45,16 @@ export const grade = defineCommand({
     json: JSON_FLAG,
   },
   async run({ flags, positionals }, context) {
-    const source = singleArgument(positionals, strings.list);
+    if (positionals.length === 0) throw new BadInput(cli.wrong.missing(strings.list));
     const [kind, other] = KINDS.filter((one) => flags[one] !== undefined);
     if (other !== undefined) throw new BadInput(strings.oneAssignment);
     const given = kind === undefined ? null : await givenAssignment(context, kind, flags[kind]!);
-    const list = listIn(context, source);
+    const list = submissionsIn(context, positionals);
     const submissions: Row[] = [];
     for (const { link, ...who } of list) submissions.push({ ...who, ...(await gradeLink(context, given, link)) });
-    for (const { line, link } of list) {
+    for (const { file, line, link } of list) {
       const parts = findUnreadParts(`#${link ?? ''}`);
-      if (parts.length > 0) context.warn(strings.unread(line, parts));
+      if (parts.length > 0) context.warn(`${file === undefined ? '' : `${file}: `}${strings.unread(line, parts)}`);
     }
     const totals = Object.fromEntries(
       RESULTS.map((result) => [result, submissions.filter((row) => row.result === result).length]),
@@ -67,22 +69,42 @@ export const grade = defineCommand({
 
 const ROW_BYTES = 1_000;
 
-/** `source` is a file or a single link. */
+const isInline = (source: string): boolean => isLink(source) || /(?:^|#)(?:exercise|challenge|lesson)=/.test(source);
+const titleOf = (source: string): string => (isInline(source) ? cli.wrong.theLink : source);
+const nameOf = (source: string): string => (isInline(source) || source === '-' ? '' : parsePath(source).name);
+
+/** Each source is a file or a single link. One of several that has no link is a missing submission. */
+function submissionsIn(context: Context, sources: readonly string[]): readonly (Origin & Submission)[] {
+  const submissions = sources.flatMap((source) => {
+    const list = listIn(context, source);
+    if (sources.length === 1) return list;
+    const rows = list.some(({ link }) => link !== null) ? list : [{ line: 1, name: nameOf(source), link: null }];
+    return rows.map((row) => ({ file: titleOf(source), ...row }));
+  });
+  if (submissions.every(({ link }) => link === null))
+    throw new BadInput(`${sources.map(titleOf).join(', ')}: ${strings.noLinks}`);
+  return submissions;
+}
+
+/** A saved page does not say who made it, so it is named after its file. */
 function listIn(context: Context, source: string): readonly Submission[] {
-  const isInline = isLink(source) || /(?:^|#)(?:exercise|challenge|lesson)=/.test(source);
-  const text = isInline ? source : textOf(context, source);
+  const text = isInline(source) ? source : textOf(context, source);
+  const pages = linksInWebPages(text);
+  if (pages.length > 0)
+    return pages.map(({ link, index }) => ({
+      line: pages.length === 1 ? 1 : text.slice(0, index).split('\n').length,
+      name: nameOf(source),
+      link: readList(link)[0]?.link ?? null,
+    }));
   guardPieces(text, '\r\n', ROW_BYTES);
-  const list = readList(linkInWebPage(text) ?? text);
-  if (list.every(({ link }) => link === null))
-    throw new BadInput(`${isInline ? cli.wrong.theLink : source}: ${strings.noLinks}`);
-  return list;
+  return readList(text);
 }
 
 async function givenAssignment(context: Context, kind: (typeof KINDS)[number], value: string): Promise<Assignment> {
   try {
     const [link = ''] =
       kind === 'exercise'
-        ? listIn(context, value).flatMap((one) => one.link ?? [])
+        ? submissionsIn(context, [value]).flatMap((one) => one.link ?? [])
         : [`${kind}=${encodeURIComponent(value)}`];
     const assignment = await assignmentIn(sourcesOfRuns(context), link);
     if (assignment === null) throw new BadInput(strings.noExercise);
@@ -115,7 +137,7 @@ function errorMessageOf(error: unknown): string {
 
 function report({ totals, submissions }: GradeDocument): string {
   const rows = submissions.map((row) => [
-    String(row.line),
+    row.file === undefined ? String(row.line) : `${row.file}:${row.line}`,
     shortened(row.name),
     shortened(row.assignment ?? ''),
     row.result,

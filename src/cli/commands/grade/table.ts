@@ -20,7 +20,7 @@ const MERGED_ROWS = /^"[^"]*\n/;
 /** `text` has LF line endings. Cells are trimmed. */
 export function splitTable(text: string, delimiter: string): Table {
   let isCutShort = false;
-  const records = parse(text, {
+  const records = parse(trimAfterQuotes(text, delimiter), {
     ...OPTIONS,
     delimiter,
     skip_records_with_error: true,
@@ -34,4 +34,11 @@ export function splitTable(text: string, delimiter: string): Table {
     line += cells.join('').split('\n').length;
   }
   return { rows, unclosedLine: isCutShort ? line : null };
+}
+
+/** The parser would keep the quotes of a cell that is followed by a space, and its `rtrim` rejects stray quotes. */
+function trimAfterQuotes(text: string, delimiter: string): string {
+  const edge = RegExp.escape(delimiter);
+  const spaces = `[^\\S\\n${edge}]*`;
+  return text.replaceAll(new RegExp(`((?:^|${edge})${spaces}"[^"]*(?:""[^"]*)*")${spaces}(?=${edge}|$)`, 'gm'), '$1');
 }
