@@ -118,16 +118,17 @@ export function bucketFields({ outageLog: _, unserved: _unserved, ...bucket }: B
 }
 
 /** The report with everything that is needed to repeat the run. */
-export function reportJson(scenario: Scenario, report: Report, buckets?: readonly Bucket[]): string {
+export function reportJson(scenario: Scenario, report: Report, buckets?: readonly Bucket[], link?: string): string {
   const { servers, clients, network, config: settings, off, plan } = scenario;
   const setup = { servers, clients, network, settings, off, plan: printPlan(plan) };
   const [fields, rows] = [reportFields(scenario, report), buckets?.map(bucketFields)];
   const document =
     report.wrongAnswers === undefined
-      ? { ...fields, setup, buckets: rows }
+      ? { ...fields, link, setup, buckets: rows }
       : {
           ...withErrorsAsUnknown(fields),
           ...wrongAnswerFields(report),
+          link,
           setup,
           buckets: rows?.map(withErrorsAsUnknown),
         };

@@ -8,6 +8,8 @@ import type { Language } from '#model/language.ts';
 import type { Report, SweepPoint } from '#model/load/load.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Scenario } from '#model/trace.ts';
+import { addressOfLoadTest } from './load-address.ts';
+import { encodeLoadTest } from './load-link.ts';
 import { keyOf, type RunSpec } from './load-test.ts';
 import type { Measurement } from './measurements.ts';
 
@@ -31,10 +33,13 @@ export function warningsOf({ stopped, backlog, overflowed }: Report, language: L
 
 /** `write` is null while there is nothing to export. */
 export function exportsOf(
-  { spec: { scenario }, items, result }: Measurement,
+  plugin: ProtocolPlugin,
+  { spec, items, result }: Measurement,
   points: readonly SweepPoint[],
   variant: string | null,
 ) {
+  const { scenario } = spec;
+  const link = async () => addressOfLoadTest(scenario.protocol, await encodeLoadTest(plugin, spec));
   const name = `${scenario.protocol}-load${variant === null ? '' : `-${variant}`}`;
   return [
     {
@@ -42,7 +47,11 @@ export function exportsOf(
       file: `${name}.csv`,
       write: items.length === 0 ? null : () => bucketsCsv(items, items[0]!.frame !== undefined),
     },
-    { id: 'json', file: `${name}.json`, write: result === null ? null : () => reportJson(scenario, result, items) },
+    {
+      id: 'json',
+      file: `${name}.json`,
+      write: result === null ? null : async () => reportJson(scenario, result, items, await link()),
+    },
     { id: 'sweep', file: `${name}-curve.csv`, write: points.length === 0 ? null : () => sweepCsv(points) },
   ] as const;
 }

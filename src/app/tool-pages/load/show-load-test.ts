@@ -5,7 +5,7 @@ import { canonical } from '#base/fingerprint.ts';
 import { defaultWarmUp } from '#checks/measure/limits.ts';
 import { capacityOf } from '#checks/measure/theory.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
-import type { Scenario } from '#model/trace.ts';
+import type { Planned, Scenario } from '#model/trace.ts';
 import { DEFAULT_DURATION_MS, encodeLoadTest, repeatableActions } from './load-link.ts';
 import { loadPage } from './load-store.ts';
 import type { RunSpec } from './load-test.ts';
@@ -17,13 +17,38 @@ const SHARE_OF_CAPACITY = 0.6;
 const FALLBACK_RATE = 50;
 const MAX_SUGGESTED_RATE = 1_000;
 
-/** A scenario with only a few single requests gets a steady load that its servers can handle. */
-function withLoad({ measurable }: ProtocolPlugin, scenario: Scenario): Scenario {
-  const { rate, loop } = measurable!.load(scenario);
-  if (rate > 0 || loop === 'closed') return scenario;
-  const model = measurable!.queueModel(scenario);
-  const steady = model === null ? FALLBACK_RATE : Math.ceil(capacityOf(model) * SHARE_OF_CAPACITY);
-  return measurable!.atRate(scenario, Math.min(steady, MAX_SUGGESTED_RATE));
+/**
+ * Adds the user's actions to the plan. A scenario with only a few single requests gets a steady load that its servers can
+ * handle. If the user has started a steady load instead, that one becomes the rate in the settings.
+ */
+export function withLoad(plugin: ProtocolPlugin, scenario: Scenario, actions: readonly Planned[]): Scenario {
+  const measurable = plugin.measurable!;
+  const hasLoad = (one: Scenario): boolean => measurable.load(one).rate > 0 || measurable.load(one).loop === 'closed';
+  const atRate = (rate: number, lines: readonly Planned[]): Scenario =>
+    withLines({ ...measurable.atRate(scenario, rate), plan: scenario.plan }, lines);
+  const played = withLines(scenario, actions);
+  if (hasLoad(scenario)) return played;
+  if (!hasLoad(played)) {
+    const model = measurable.queueModel(scenario);
+    const rate = model === null ? FALLBACK_RATE : Math.ceil(capacityOf(model) * SHARE_OF_CAPACITY);
+    return atRate(Math.min(rate, MAX_SUGGESTED_RATE), actions);
+  }
+  const rateOf = ([, choice]: Planned): number => {
+    const { rate, loop, varies } = measurable.load({ ...scenario, plan: [[0, choice]] });
+    return loop === 'open' && !varies ? rate : 0;
+  };
+  const total = actions.reduce((sum, line) => sum + rateOf(line), 0);
+  const steady = atRate(
+    total,
+    actions.filter((line) => rateOf(line) === 0),
+  );
+  // A load that was stopped or changed later is not steady, so it stays in the plan.
+  const isSteady = total > 0 && total === measurable.load(played).rate && !measurable.load(steady).varies;
+  return isSteady ? steady : played;
+}
+
+function withLines(scenario: Scenario, lines: readonly Planned[]): Scenario {
+  return { ...scenario, plan: [...scenario.plan, ...lines].sort(([a], [b]) => a - b) };
 }
 
 /**
@@ -34,10 +59,7 @@ export async function showLoadTest(lab: Lab, { withActions }: { readonly withAct
   const { plugin, branch, branches } = lab.store.getState();
   const { scenario, origin } = withActions ? branch : branches[0]!;
   const actions = withActions ? repeatableActions(branch.script) : [];
-  const wanted = {
-    ...(origin === undefined ? withLoad(plugin, scenario) : scenario),
-    plan: [...scenario.plan, ...actions].sort(([a], [b]) => a - b),
-  };
+  const wanted = origin === undefined ? withLoad(plugin, scenario, actions) : withLines(scenario, actions);
   const type = loadPageOf(plugin.protocol.name);
   const { measured, query: current } = loadPage.getState();
   const indexOf = (other: Scenario) =>

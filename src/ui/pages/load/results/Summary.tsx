@@ -23,7 +23,7 @@ export function Summary({ children }: { readonly children: ReactNode }) {
   const curve = useMemo(() => curveOf(plugin, scenario, language).key, [plugin, scenario, language]);
   const points = useStore(measurements, ({ sweep }) => sweep.get(curve)?.items);
   const report = measurement.result;
-  const files = exportsOf(measurement, points ?? [], run.variant).filter(
+  const files = exportsOf(plugin, measurement, points ?? [], run.variant).filter(
     ({ id }) => id !== 'sweep' || plugin.livePicture === undefined,
   );
   return (
@@ -39,7 +39,7 @@ export function Summary({ children }: { readonly children: ReactNode }) {
           type="button"
           className={controls.button}
           disabled={write === null}
-          onClick={() => download(write!(), file, id === 'json' ? 'application/json' : 'text/csv')}
+          onClick={async () => download(await write!(), file, id === 'json' ? 'application/json' : 'text/csv')}
         >
           <Download size={14} aria-hidden />
           {strings.exports[id]}
