@@ -275,6 +275,7 @@ test('on a phone, random tests replace the settings with the shrunk run, which o
   await start(lab);
   await expect(result(lab).getByRole('heading')).toHaveText(['The schedule'], { timeout: 60_000 });
   await expect(result(lab)).toContainText('A shorter one may exist.');
+  await expect(page.getByText(/The test with seed \d+ found it/)).toBeVisible();
   const told = (await result(lab).getByRole('listitem').last().locator('p').textContent())!;
   await expect(button(lab, 'Open at the violation')).toBeInViewport({ ratio: 1 });
   await page.setViewportSize(size);

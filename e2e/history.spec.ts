@@ -169,7 +169,7 @@ test('an error in a history is reported, and the history is kept', async ({ lab,
   await openStale(lab, page);
   const view = page.getByRole('main', { name: 'Check a history' });
   await view.getByRole('combobox', { name: 'Model' }).selectOption('Lock');
-  await expect(view.getByRole('alert')).toContainText('stale.edn could not be checked.');
+  await expect(view.getByRole('alert')).toContainText(/That choice cannot be used .* still for the model “.*egister/);
   await expect(view.getByRole('status').getByText('Not linearizable', { exact: true })).toBeVisible();
   await page.goBack();
   await expect(view).toHaveCount(0);

@@ -41,9 +41,10 @@ export function searchResults(
     if (cause === NO_CLOCK) return { ...plain, state: 'not-checked', unchecked: 'timed' };
     if (cause !== undefined) return { ...plain, state: 'failed-not-guaranteed', exemption: exemptionOf(cause) };
     const property = always.find((one) => one.name === name)!;
+    // This comes first, because a search may turn off the settings that only timed properties need.
+    if (scenario !== null && property.timed === true) return { ...plain, state: 'not-checked', unchecked: 'timed' };
     const exemption = scenario === null ? null : notApplicable(plugin, scenario, property, observed);
     if (exemption !== null) return { ...plain, state: 'not-applicable', exemption };
-    if (scenario !== null && property.timed === true) return { ...plain, state: 'not-checked', unchecked: 'timed' };
     return wasTried(name) ? { ...plain, state: 'holds' } : { ...plain, state: 'not-checked', unchecked: 'no-case' };
   });
   return scenario === null ? results : [...results, ...uncheckedHistories(plugin, scenario)];

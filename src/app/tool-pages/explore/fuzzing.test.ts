@@ -1,10 +1,11 @@
 import { afterEach, expect, test, vi } from 'vitest';
 import { fuzzerInPlace } from '#hosts/fuzz/in-place.ts';
 import paxos from '#protocols/paxos/index.ts';
+import raft from '#protocols/raft/index.ts';
 import { withThrowingCheck } from '#testing/checkers/planted-bug.ts';
 import { startFuzzing } from './fuzzing.ts';
 import { jobResults } from './job-results.ts';
-import type { Job } from './job.ts';
+import type { Finding, Job } from './job.ts';
 
 afterEach(() => void vi.unstubAllGlobals());
 
@@ -23,4 +24,23 @@ test('a seed that throws fails the search, and no property is said to hold', { t
   const statesOf = (one: Job) => jobResults(paxos, one).map(({ state }) => state);
   expect(statesOf(job)).not.toContain('holds');
   expect(statesOf({ ...job, status: 'stopped' })).toContain('holds');
+});
+
+test('a finding has its seed, and says whether shrinking was stopped', { tags: 'slow' }, async () => {
+  vi.stubGlobal('Worker', function () {
+    return fuzzerInPlace(async () => raft);
+  });
+  const find = (seed: number, stops: boolean) =>
+    new Promise<Finding>((resolve) => {
+      const off = ['vote-once'];
+      const search = startFuzzing({ kind: 'fuzz', protocol: 'raft', off, seed, workers: 1, shape: null }, (change) => {
+        if (stops && change.finding?.shrinking) search.stop();
+        if (change.status === 'done') resolve(change.finding!);
+      });
+    });
+  const stopped = await find(100, true);
+  const shrunk = await find(stopped.seed!, false);
+  expect(stopped.seed).toBeGreaterThanOrEqual(100);
+  expect([stopped.isUnshrunk, shrunk.isUnshrunk, shrunk.seed]).toEqual([true, undefined, stopped.seed]);
+  expect(shrunk.events).toBeLessThan(stopped.events);
 });

@@ -52,7 +52,7 @@ export function startFuzzing(
 
 function shrink(
   protocol: string,
-  { verdict: { property, params }, trace }: FoundViolation,
+  { seed, verdict: { property, params }, trace }: FoundViolation,
   update: (change: Partial<Job>) => void,
   signal: AbortSignal,
 ): void {
@@ -63,6 +63,7 @@ function shrink(
     events: run.length,
     choices: choicesOf(run),
     shrinking: busy,
+    seed,
   });
   let shrunkParams = params;
   update({ finding: finding(trace, true) });
@@ -75,7 +76,7 @@ function shrink(
     signal,
   ).then(
     (small) => update({ status: 'done', finding: { ...finding(small, false), params: shrunkParams } }),
-    // Report the violation even if shrinking failed.
-    () => update({ status: 'done', finding: finding(trace, false) }),
+    // Report the violation even if shrinking was stopped or failed.
+    () => update({ status: 'done', finding: { ...finding(trace, false), isUnshrunk: true } }),
   );
 }

@@ -63,6 +63,10 @@ export interface Finding {
   readonly choices: number;
   /** True while the run is still being shrunk. */
   readonly shrinking: boolean;
+  /** Set if shrinking was stopped or failed, so that `trace` is the whole random test. */
+  readonly isUnshrunk?: true;
+  /** The seed of the random test. */
+  readonly seed?: number;
 }
 
 /** `early` is true if timers could fire at any time, rather than only when nothing else could happen. */

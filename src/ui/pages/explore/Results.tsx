@@ -115,7 +115,8 @@ function Evidence({ job, plugin, view, told }: JobProps & { readonly view: View;
     );
   if (finding === null || view === 'liveness') return <Scope job={job} plugin={plugin} />;
   if (foundShortest(job)) return <Schedule told={told} title={schedule.shortest} note={schedule.noShorter} />;
-  const note = finding.shrinking ? length(finding.events, finding.choices) : schedule.maybeShorter;
+  const outcome = finding.isUnshrunk ? schedule.notShrunk : schedule.maybeShorter;
+  const note = finding.shrinking ? length(finding.events, finding.choices) : outcome;
   return <Schedule told={told} title={schedule.title} note={note} />;
 }
 

@@ -8,6 +8,7 @@ import { propertyTitle, violationText } from '#app/plugins/property-strings.ts';
 import { exploration, isOutdated } from '#app/tool-pages/explore/explore.ts';
 import type { Finding } from '#app/tool-pages/explore/job.ts';
 import { openAtEnd, watchFinding } from '#app/tool-pages/explore/watch.ts';
+import { joinSentences } from '#base/prose.ts';
 import type { Language } from '#model/language.ts';
 import type { RuleId } from '#model/protocol.ts';
 import { RulesOffLabel } from '#ui/run/panels/rules/RulesOff.tsx';
@@ -82,7 +83,7 @@ function tellSearch({ job, plugin, about }: Props, language: Language): Parts {
 function tellViolation({ job, plugin, told }: Props, finding: Finding, language: Language, lab: Lab): Parts {
   const strings = exploreStrings[language];
   const { properties, rules } = plugin.strings[language];
-  const { property, params, trace } = finding;
+  const { property, params, trace, seed } = finding;
   const run = typeof told === 'string' ? null : told;
   const interim = told === 'failed' ? violationText(plugin, language, property, params) : strings.foundOne;
   const { text, cause = '' } = run?.harm ?? { text: interim };
@@ -103,7 +104,12 @@ function tellViolation({ job, plugin, told }: Props, finding: Finding, language:
     ]),
     children: (
       <>
-        <Fact>{strings.violates(propertyTitle(plugin, language, property))}</Fact>
+        <Fact>
+          {joinSentences([
+            strings.violates(propertyTitle(plugin, language, property)),
+            ...(seed === undefined ? [] : [strings.foundBy(seed)]),
+          ])}
+        </Fact>
         <div className={styles.actions}>
           <LargeButton
             isPrimary

@@ -1,10 +1,12 @@
 import { expect, test } from 'vitest';
 import { exploration, plannedJob } from '#app/tool-pages/explore/explore.ts';
+import { jobResults } from '#app/tool-pages/explore/job-results.ts';
 import { foundShortest, type ExploreFigures, type Job } from '#app/tool-pages/explore/job.ts';
 import raft from '#protocols/raft/index.ts';
 import redlock from '#protocols/redlock/index.ts';
 import sharded from '#protocols/sharded/index.ts';
 import twoPhase from '#protocols/two-phase/index.ts';
+import zab from '#protocols/zab/index.ts';
 import { summariseSearch } from './summary.ts';
 
 const { draft } = exploration.store.getState();
@@ -49,4 +51,26 @@ test.each([
 ])('the limits name what the search really bounds: %s', (words, plugin) => {
   const job = { ...plannedJob(plugin, draft)!, ...complete };
   expect(summariseSearch({ job, plugin }, 'en').text).toContain(words);
+});
+
+test.each([
+  ['check-quorum', 'LeaderInReach'],
+  ['pre-vote', 'NoNeedlessElection'],
+])('without %s, the advice is to test %s at random, and not to lower the limits', (rule, property) => {
+  const job: Job = { ...plannedJob(raft, { ...draft, off: [rule] })!, status: 'stopped' };
+  const { title } = raft.strings.en.properties[property]!;
+  expect(jobResults(raft, job).find(({ name }) => name === property)?.unchecked).toBe('timed');
+  expect(summariseSearch({ job, plugin: raft }, 'en').facts.slice(1)).toEqual([
+    [`This search cannot check “${title}”. Use random tests to see what happens with these rules.`, 'warn'],
+  ]);
+});
+
+test('without a rule whose properties are checked, the advice is to lower the limits', () => {
+  const job: Job = { ...plannedJob(raft, { ...draft, off: ['vote-once'] })!, status: 'stopped' };
+  expect(summariseSearch({ job, plugin: raft }, 'en').facts[1]![0]).toContain('Lower the limits');
+});
+
+test('a rule whose feature the search leaves out is left to random tests', () => {
+  const job = { ...plannedJob(zab, { ...draft, protocol: 'zab', off: ['session-table'] })!, ...complete };
+  expect(summariseSearch({ job, plugin: zab }, 'en').facts[0]![0]).toMatch(/^This search cannot check “/);
 });

@@ -1,6 +1,7 @@
 /** The headline of a search that has found no violation. It claims only what the search has covered. */
 import { describeAudits } from '#app/narration/verdicts/audits.ts';
 import { describeOutcome } from '#app/narration/verdicts/outcome.ts';
+import { propertyTitle } from '#app/plugins/property-strings.ts';
 import { symmetricNodes } from '#app/tool-pages/explore/fits.ts';
 import { jobResults } from '#app/tool-pages/explore/job-results.ts';
 import { isActive } from '#app/tool-pages/explore/job.ts';
@@ -27,9 +28,13 @@ export function summariseSearch({ job, plugin }: JobProps, language: Language): 
     facts: [[describeProgress({ job, plugin }, language)], ...failures, ...caveats],
   });
   if (job.status === 'failed') return unfinished(job.why === null ? strings.stopped : strings.failed(job.why));
-  if (isActive(job)) return unfinished(strings.noneYet);
+  const blindSpots = describeBlindSpots({ job, plugin }, language);
+  if (isActive(job)) return unfinished(strings.noneYet, ...blindSpots);
   if (figures.kind === 'fuzz') return unfinished(strings.passed(figures.runs), [strings.noProof, 'warn']);
-  if (!figures.complete) return unfinished(job.full ? strings.full : strings.stopped, [strings.unproven, 'warn']);
+  if (!figures.complete) {
+    const advice: readonly SummaryFact[] = blindSpots.length > 0 ? blindSpots : [[strings.unproven, 'warn']];
+    return unfinished(job.full ? strings.full : strings.stopped, ...advice);
+  }
   const limits = describeLimits({ job, plugin }, language);
   const count = (wanted: typeof state): number => results.filter((result) => result.state === wanted).length;
   return {
@@ -37,10 +42,25 @@ export function summariseSearch({ job, plugin }: JobProps, language: Language): 
     text: failures.length > 0 ? strings.allowedFailure(limits) : strings.clean(limits, count('holds')),
     facts: [
       ...failures,
+      ...blindSpots,
       [strings.covered(figures.distinct), 'good'],
       [strings.beyond(count('not-checked') + count('not-applicable')), 'warn'],
     ],
   };
+}
+
+/** With any limits, a search finds nothing for a rule that is off if it checks none of the rule's properties. */
+function describeBlindSpots({ job, plugin }: JobProps, language: Language): readonly SummaryFact[] {
+  if (job.request.kind === 'fuzz') return [];
+  const { off } = job.request.setup.scenario;
+  const skipped = jobResults(plugin, job)
+    .filter(({ state, unchecked }) => state === 'not-applicable' || unchecked === 'timed' || unchecked === 'no-history')
+    .map(({ name }) => name);
+  const unchecked = plugin.rules
+    .filter(({ id, guards }) => off.includes(id) && guards.every((name) => skipped.includes(name)))
+    .flatMap(({ guards }) => guards.map((name) => propertyTitle(plugin, language, name)));
+  if (unchecked.length === 0) return [];
+  return [[exploreStrings[language].summary.cannotCheck([...new Set(unchecked)]), 'warn']];
 }
 
 export function describeProgress({ job, plugin }: JobProps, language: Language): string {

@@ -6,7 +6,6 @@ import { useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import { closeHistory, historyOf } from '#app/tool-pages/histories/history-store.ts';
 import type { OpenedHistory } from '#app/tool-pages/histories/open-history.ts';
-import { joinSentences } from '#base/prose.ts';
 import { ZoomButtons } from '#ui/shared/drawing/ZoomButtons.tsx';
 import { openFile } from '#ui/shared/file-chooser.ts';
 import controls from '#ui/shared/theme/controls.module.css';
@@ -43,7 +42,10 @@ export function CheckedHistory({ title, opened }: { readonly title: string; read
     <ToolPage
       title={title}
       problem={
-        problem && (isInitialRefused ? strings.badInitial(problem) : joinSentences([strings.failed(name), problem]))
+        problem &&
+        (isInitialRefused
+          ? strings.badInitial(problem)
+          : strings.badChoice(problem, strings.models[opened.model] ?? opened.model))
       }
       headline={<Verdict opened={opened} progress={progress} />}
       settings={{ label: strings.settings, title: strings.settings, main }}

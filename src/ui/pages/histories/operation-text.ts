@@ -6,6 +6,8 @@ import type { Plain } from '#model/protocol.ts';
 import type { OpenedHistory } from '#app/tool-pages/histories/open-history.ts';
 
 const LONGEST = 60;
+/** Matches a string that, without quotes, would look like nothing, like several values or like a value of another type. */
+const AMBIGUOUS = /^(?:|nil|null|true|false|[-+]?[\d.]+(?:e[-+]?\d+)?|[[{].*)$|\s/i;
 
 /** With `keyed`, the text includes the operation's key. */
 export function operationText(
@@ -24,10 +26,7 @@ export function operationText(
   return value === null ? `${f}${object}` : `${f}${object} ${valueText(value)}`;
 }
 
-/**
- * Formats a value: strings are quoted if they contain spaces, null becomes –, lists go in brackets, and long text is
- * truncated.
- */
+/** Formats a value, so that values that differ look different. Long text is truncated. */
 export function valueText(value: Plain): string {
   return cut(whole(value));
 }
@@ -44,8 +43,8 @@ function partText(part: Plain): string {
 }
 
 function whole(value: Plain): string {
-  if (value === null) return '–';
-  if (typeof value === 'string') return value === '' || /\s/.test(value) ? `“${value}”` : value;
+  if (value === null) return 'nil';
+  if (typeof value === 'string') return AMBIGUOUS.test(value) ? `“${value}”` : value;
   if (typeof value !== 'object') return String(value);
   if (Array.isArray(value)) return `[${value.map((one: Plain) => whole(one)).join(' ')}]`;
   const fields = Object.entries(value);

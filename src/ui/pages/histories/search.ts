@@ -15,7 +15,10 @@ export function foundIn(
     .filter((word) => word !== '');
   if (words.length === 0) return null;
   const fits = model.bars.filter((bar) => {
-    const [process, whole] = [foldForFilter(model.rows[bar.row]!), ` ${foldForFilter(textOf(model, bar))}`];
+    const text = textOf(model, bar);
+    const process = foldForFilter(model.rows[bar.row]!);
+    // A quoted value is found with or without its quotes.
+    const whole = ` ${foldForFilter(`${text} ${text.replaceAll(/[“”]/g, '')}`)}`;
     return words.every((word) => whole.includes(` ${word}`) || word === process || word === `p${process}`);
   });
   return new Set(fits.map(({ id }) => id));

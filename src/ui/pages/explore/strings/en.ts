@@ -178,6 +178,8 @@ const en = {
     stopped: 'The search stopped before it had tried every schedule.',
     full: 'The search ran out of memory before it had tried every schedule.',
     unproven: 'It found no violation, but the remaining schedules may have one. Lower the limits to let it finish.',
+    cannotCheck: (properties: readonly string[]) =>
+      `This search cannot check ${anyOf(properties)}. Use random tests to see what happens with these rules.`,
     failed: (why: string) => `The search failed: ${why}.`,
     states: (limits: string, states: number, seconds: number) =>
       `With ${limits}, the search checked ${groupedQuantity(states, 'state')} in ${units.seconds(seconds)}.`,
@@ -221,6 +223,7 @@ const en = {
   foundOne: 'The search has found a schedule that fails.',
   ruleOff: (title: string, text: string) => `The rule “${title}” is off. It says: ${text}`,
   violates: (property: string) => `This violates “${property}”.`,
+  foundBy: (seed: number) => `The test with seed ${seed} found it.`,
   length: (events: number, choices: number) =>
     `${groupedQuantity(events, 'event')}, ${groupedQuantity(choices, 'choice')}`,
   schedule: {
@@ -228,6 +231,7 @@ const en = {
     shortest: 'The shortest schedule',
     noShorter: 'No shorter one within these limits violates a property.',
     maybeShorter: 'A shorter one may exist.',
+    notShrunk: 'Shrinking did not finish, so this is the whole test.',
     shrinking: 'Shrinking the schedule…',
     replaying: 'Replaying the schedule…',
     failed: 'The rounds could not be loaded.',

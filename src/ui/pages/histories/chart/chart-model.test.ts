@@ -133,8 +133,11 @@ test('operations and values of any kind get short labels', () => {
       },
       true,
     ),
-  ).toBe('x = –, y ← 2');
-  expect(valueText({ x: '1', y: null })).toBe('x=1 y=–');
+  ).toBe('x = nil, y ← 2');
+  expect(valueText({ x: '1', y: null })).toBe('x=“1” y=nil');
+  expect([1, '1', null, 'nil', true, 'true', [1], '[1]', 'a'].map(valueText).join(' ')).toBe(
+    '1 “1” nil “nil” true “true” [1] “[1]” a',
+  );
   expect(valueText('long'.repeat(40)).length).toBeLessThan(70);
 });
 

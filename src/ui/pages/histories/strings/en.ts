@@ -236,6 +236,8 @@ export const en = {
   initial: 'Initial value',
   initialHint: 'none',
   badInitial: (why: string) => `The initial value cannot be used (${why}). The result below is for the previous value.`,
+  badChoice: (why: string, model: string) =>
+    `That choice cannot be used (${why}). The result below is still for the model “${model}”.`,
   columns: { call: 'Event', process: 'Process', operation: 'Operation' },
   promise: 'Guarantee',
   key: 'Key',

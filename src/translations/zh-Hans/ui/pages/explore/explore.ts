@@ -167,6 +167,7 @@ export const table = translate<typeof exploreStrings>('explore', {
     noneYet: '目前还没有找到反例。',
     stopped: '搜索已停止，还没有试完所有调度。',
     full: '搜索达到了内存上限，还没有试完所有调度。',
+    cannotCheck: (properties) => `这次搜索无法检查${anyOf(properties)}。要了解这组规则下会发生什么，请使用随机测试。`,
     unproven: '没有找到反例，但其余调度中仍可能存在。调低上限可以让搜索完成。',
     failed: (why) => `搜索失败：${why}。`,
     states: (limits, states, seconds) =>
@@ -199,12 +200,14 @@ export const table = translate<typeof exploreStrings>('explore', {
   result: '结果',
   foundOne: '搜索找到了一个会出错的调度。',
   ruleOff: (title, text) => `规则“${title}”已关闭。它的内容是：${text}`,
+  foundBy: (seed) => `它是随机种子为 ${seed} 的测试发现的。`,
   violates: (property) => `这违反了性质“${property}”。`,
   length: (events, choices) => zh`${formatNumber(events)} 个事件，${formatNumber(choices)} 次选择`,
   schedule: {
     title: '调度过程',
     shortest: '最短的调度',
     noShorter: '在此范围内，更短的调度都不会违反性质。',
+    notShrunk: '精简没有完成，所以这是整个测试的过程。',
     maybeShorter: '可能还有更短的调度。',
     shrinking: '正在精简调度…',
     replaying: '正在重放调度…',

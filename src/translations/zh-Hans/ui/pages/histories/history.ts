@@ -202,6 +202,7 @@ export const table = translate<typeof historyStrings>('history', {
   initial: '初始值',
   initialHint: '无',
   badInitial: (why) => `无法使用这个初始值（${why}）。下面仍是之前的初始值的结果。`,
+  badChoice: (why, model) => `无法使用这个选项（${why}）。下面仍是模型“${model}”的结果。`,
   columns: { call: '事件', process: '进程', operation: '操作' },
   promise: '保证',
   key: '键',
