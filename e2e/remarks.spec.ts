@@ -63,6 +63,41 @@ test('a text that is too long for a link is announced, and survives a reload', a
   await expect(fieldOf(page)).toHaveValue(text);
 });
 
+test('an author adds a comparison and a key placement, and a reader goes through both', async ({ lab, page }) => {
+  const second = { protocol: 'zab', servers: 3 };
+  await lab.open(
+    await linkTo({
+      consensusLab: 16,
+      protocol: 'raft',
+      servers: 3,
+      comparison: { b: second },
+      remarks: ['start: Two.'],
+    }),
+  );
+  await bandOf(page)
+    .getByRole('button', { name: /^Raft and ZAB/ })
+    .click();
+  await button(page, 'Edit a copy').click();
+  await page.evaluate(() => void (location.hash = '#/placement'));
+  await button(page, 'Add this as run 2').click();
+  await button(page, 'Add a server').click();
+  await fieldOf(page).fill('Few keys move.');
+  await page.reload();
+  await expect(fieldOf(page)).toHaveValue('Few keys move.');
+  await button(page, 'Undo').click();
+  await expect(fieldOf(page)).toHaveValue('');
+  await page.keyboard.press('Control+Shift+z');
+  await expect(fieldOf(page)).toHaveValue('Few keys move.');
+  await bandOf(page).getByRole('button', { name: 'Title and remarks…' }).click();
+  await button(page, 'View as a reader').click();
+  await expect(remarkOf(page)).toHaveText('Two.');
+  await button(page, 'See how it ends').click();
+  await bandOf(page).getByRole('button', { name: 'Next run' }).click();
+  await button(page, 'Next remark').click();
+  await expect(remarkOf(page)).toHaveText('Few keys move.');
+  await expect(lab.titled('Key placement')).toBeVisible();
+});
+
 test('a remote control goes from remark to remark, and ends an experiment', async ({ lab, page }) => {
   await lab.open(`?present${await linkTo(TWO_RUNS)}`);
   await expect(remarkOf(page)).toHaveText('Watch the leader.');

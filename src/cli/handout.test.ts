@@ -5,7 +5,9 @@
 import { describe, expect, test } from 'vitest';
 import { handoutIn } from '#app/share/handout-file.ts';
 import { handoutInLink } from '#app/share/handout-link.ts';
+import { completePlan } from '#app/share/placement-link.ts';
 import { printRemark } from '#app/share/remark-lines.ts';
+import { OPENING_PLAN } from '#app/tool-pages/placement/examples.ts';
 import { ask, replay, rounds, run } from '#library/index.ts';
 import { plugins } from '#protocols/index.ts';
 import { commandLine } from '#testing/command-line/command-line.ts';
@@ -37,6 +39,25 @@ async function outlineOf(saved: string): Promise<unknown> {
 }
 
 const OUTLINE = ['A crash', TWO_RUNS.remarks, TWO_RUNS.next[0]!.remarks];
+
+test('replay checks run B of a handout’s comparison, and says that it leaves out a key placement', async () => {
+  const placement = { plan: completePlan(OPENING_PLAN) };
+  const pair = { protocol: 'raft', comparison: { b: UNSAFE_RUN }, remarks: ['end: Only B fails.'] };
+  const form = { consensusLab: 16, placement, remarks: ['start: Keys.'], next: [pair] };
+  const { code, out, err } = await lab(['replay', 'in.lab.json'], form);
+  expect([code, err]).toEqual([1, expect.stringContaining('the handout has 1 key placement')]);
+  expect(out).toMatch(/2 checked; failed: run 2\n/);
+  const link = /#s=\S+/.exec(out)![0];
+  expect(await outlineOf(link)).toEqual(['', ['start: Keys.'], ['end: Only B fails.']]);
+  const { ok, next, warnings } = await replay(link);
+  expect([ok, next?.length, warnings]).toEqual([
+    false,
+    1,
+    expect.arrayContaining([expect.stringContaining('placement')]),
+  ]);
+  const alone = await lab(['replay', 'in.lab.json'], { consensusLab: 16, placement });
+  expect([alone.code, alone.err]).toEqual([2, expect.stringContaining('only key placements')]);
+});
 
 describe('run', () => {
   test('puts the title and the plan’s remarks in the link and the file, and plays the same run', async () => {

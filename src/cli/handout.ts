@@ -2,7 +2,14 @@
 import { replayToBranch } from '#app/narration/rounds/tell-run.ts';
 import { followPin, pinAt } from '#app/play/remarks/pins.ts';
 import { findPlace, whereOf } from '#app/play/remarks/places.ts';
-import { findExcess, noteAsRemark, openHandout, type SavedHandout, type SavedRun } from '#app/share/handout.ts';
+import {
+  findExcess,
+  noteAsRemark,
+  openHandout,
+  simulatedRunsOf,
+  type SavedHandout,
+  type SavedRun,
+} from '#app/share/handout.ts';
 import { parseWhere, plainTitle, type SavedRemark } from '#app/share/remark-lines.ts';
 import { findDifference } from '#app/share/scenario-difference.ts';
 import type { Trace } from '#model/trace.ts';
@@ -16,6 +23,8 @@ export interface InputHandout extends SavedHandout {
   /** The index of the run that the link or file opens by itself. */
   readonly own: number;
 }
+
+export const ownRunOf = ({ runs, own }: InputHandout): SavedRun => runs[own] as SavedRun;
 
 /**
  * Opens all runs of the input. Returns null if it has no handout. One that cannot be opened gives null and a warning,
@@ -45,17 +54,26 @@ export async function openInputHandout(
  */
 export function extendHandout(
   handout: InputHandout | null,
-  { plugin, shared }: Pick<SavedRun, 'plugin' | 'shared'>,
+  { plugin, shared, second }: Pick<SavedRun, 'plugin' | 'shared' | 'second'>,
   title: string | undefined,
   added: readonly SavedRemark[] = [],
 ): InputHandout | null {
   if (handout === null && title === undefined && added.length === 0) return null;
   if (plugin.protocol.attached !== undefined) throw new BadInput(strings.takesNone);
   const note = shared.about === undefined ? [] : [noteAsRemark(shared.about, 0)];
-  const { runs, own, ...old } = handout ?? { title: '', runs: [{ plugin, shared, remarks: note }], own: 0 };
+  const { runs, own, ...old }: InputHandout = handout ?? {
+    title: '',
+    runs: [{ plugin, shared, remarks: note }],
+    own: 0,
+  };
   const extended = {
     title: title === undefined ? old.title : plainTitle(title).trim(),
-    runs: runs.with(own, { plugin, shared, remarks: [...runs[own]!.remarks, ...added] }),
+    runs: runs.with(own, {
+      plugin,
+      shared,
+      second: runs[own]!.second ?? second,
+      remarks: [...runs[own]!.remarks, ...added],
+    }),
     own,
   };
   const excess = findExcess(extended.title, extended.runs);
@@ -73,7 +91,7 @@ export async function moveRemarks(
   trace: Trace,
   isIntact: boolean,
 ): Promise<InputHandout> {
-  const run = handout.runs[handout.own]!;
+  const run = ownRunOf(handout);
   const { plugin, shared } = run;
   const isSame =
     findDifference(plugin.protocol, shared.trace.scenario, trace.scenario) === null &&
@@ -96,6 +114,13 @@ export async function moveRemarks(
   const unchecked = remarks.filter(({ needsCheck }) => needsCheck).length;
   if (unchecked > 0) context.warn(strings.toCheck(unchecked));
   return { ...handout, runs: handout.runs.with(handout.own, { ...run, remarks }) };
+}
+
+/** The runs that `replay` checks. It says so if the handout has key placements too. */
+export function runsToReplay(context: Context, handout: SavedHandout): readonly SavedRun[] {
+  const { length } = handout.runs.filter(({ placement }) => placement);
+  if (length > 0) context.warn(strings.placements(length));
+  return simulatedRunsOf(handout);
 }
 
 /** Names each remark that a reader will not meet while stepping through the run. */

@@ -58,7 +58,7 @@ describe('the command line', () => {
   test.each<[line: string, code: number, said: RegExp]>([
     ['replay pair.json', 1, /run 2 of 2[^]*VIOLATED[^]*failed: run 2\nlink .*&b=/],
     ['replay pair.txt', 1, /failed: run 2/],
-    ['replay pair.json --title Both', 2, /a comparison.* take no title/],
+    ['replay pair.json --title Both', 1, /Both[^]*failed: run 2\nlink .*&r=/],
     ['replay damaged-pair.json', 2, /run B: /],
     ['replay two-links.txt', 2, /links to several runs/],
     ['replay one-link-twice.txt', 0, /^Raft: /],

@@ -56,8 +56,8 @@ export async function saveWebPage(
   saveOutput(context, 'html', flags.html!, html);
 }
 
-/** A link with one of these parameters opens a comparison, an exercise, a lesson, a question or a second of a load test. */
-const TAKES_NO_REMARKS = /[#&](?:b|exercise|challenge|lesson|ask|from)=/;
+/** A link with one of these parameters opens an exercise, a lesson, a question or a second of a load test. */
+const TAKES_NO_REMARKS = /[#&](?:exercise|challenge|lesson|ask|from)=/;
 
 /** `note` is the value of `--note`. */
 export function composePage(context: Context, page: PageOfRun, note: string | undefined): Promise<PageContent> {
@@ -67,6 +67,7 @@ export function composePage(context: Context, page: PageOfRun, note: string | un
 
 async function tellHandout(input: string, { title, runs }: SavedHandout, note: string): Promise<PageContent> {
   if (TAKES_NO_REMARKS.test(input)) throw new BadInput(cli.handout.takesNone);
+  if (runs.some(({ placement }) => placement)) throw new BadInput(cli.handout.placementInPage);
   const first = runs[0]!;
   const remarks = note.trim() === '' ? first.remarks : [noteAsRemark(note, 0), ...first.remarks];
   const handout = { title, runs: runs.with(0, { ...first, remarks }) };
@@ -81,7 +82,7 @@ async function tellRun(context: Context, page: PageOfRun, note: string): Promise
   const branch = branches[0]!;
   const options = { plugins: sourcesOfRuns(context), fragment, language: LANGUAGE, note };
   // A guide's captions and questions would compete with a remark.
-  if (note.trim() === '' || TAKES_NO_REMARKS.test(fragment) || fragment.includes('&g=') || isAttached(branch))
+  if (note.trim() === '' || TAKES_NO_REMARKS.test(fragment) || /&[gb]=/.test(fragment) || isAttached(branch))
     return { fragment, ...(await summarise(branches, { ...options, opensAtResult })) };
   const result = opensAtResult ? placeOfResult(branch, await tellBranch(branch, LANGUAGE)) : null;
   const opening = result === null ? fragment : fragment.replace(/&t=\d+/, `&${result}`);

@@ -1,7 +1,7 @@
 /** Replays every run of a link or file, which may be a comparison, or have a title, remarks or further runs. */
 import type { SecondRun } from '#app/play/compare/pair-link.ts';
 import { playWholeRun } from '#app/play/remarks/whole-run.ts';
-import { openHandout } from '#app/share/handout.ts';
+import { openHandout, simulatedRunsOf } from '#app/share/handout.ts';
 import type { PluginSource } from '#model/plugin.ts';
 import { BadInput } from './bad-input.ts';
 import { badInputOf, LANGUAGE, strings } from './input.ts';
@@ -13,7 +13,9 @@ import type { RunResult } from './types.ts';
 export async function replayAll(sources: readonly PluginSource[], saved: Saved): Promise<RunResult> {
   if (saved.hasOtherLinks) throw new BadInput(strings.severalLinks);
   const results = await replayHandout(sources, saved);
-  if (saved.second) results.push(await replayRunB(sources, saved.second));
+  // A handout lists run B of its own comparison.
+  const isListed = saved.handout !== null && 'own' in saved.handout && saved.handout.own !== null;
+  if (saved.second && !isListed) results.push(await replayRunB(sources, saved.second));
   const [first, ...next] = results;
   if (next.length === 0) return first!;
   const failures = next.flatMap(({ ok }, index) => (ok ? [] : [strings.handout.failed(index)]));
@@ -30,9 +32,10 @@ async function replayHandout(sources: readonly PluginSource[], saved: Saved): Pr
   if ('problem' in opened) throw new BadInput(strings.handout.notOpened(opened.problem[LANGUAGE]));
   // The address of a reader's own experiment has that run besides those of the handout.
   const results = 'own' in handout && handout.own === null ? [replayRun(saved)] : [];
-  for (const run of opened.runs)
+  for (const run of simulatedRunsOf(opened))
     results.push(replayRun({ plugin: run.plugin, shared: (await playWholeRun(run)).shared }));
-  return results;
+  const hasPlacement = opened.runs.some(({ placement }) => placement);
+  return hasPlacement ? results.with(0, withWarnings(results[0]!, [strings.handout.placement])) : results;
 }
 
 async function replayRunB(sources: readonly PluginSource[], second: SecondRun): Promise<RunResult> {

@@ -5,21 +5,19 @@
 import { createStore } from 'zustand/vanilla';
 import { shallow } from 'zustand/vanilla/shallow';
 import type { Lab } from '#app/lab.ts';
-import type { Shared } from '#app/share/shared.ts';
-import { draftOf, recordingOf, type Entry, type Place, type Remark } from '#app/work/workspace.ts';
+import type { SavedPlacement, SavedRun } from '#app/share/handout.ts';
+import { draftOf, shownBranch, type Entry, type Place, type Remark } from '#app/work/workspace.ts';
 import { cachedPerObject } from '#base/maps.ts';
-import type { ProtocolPlugin } from '#model/plugin.ts';
 
 export type { Place, Remark };
 
-export interface HandoutRun extends Pick<Entry, 'id' | 'remarks'> {
-  readonly plugin: ProtocolPlugin;
-  readonly shared: Shared;
-}
+type Placed = Pick<Entry, 'id' | 'remarks'>;
+export type HandoutRun = Omit<SavedRun, 'remarks'> & Placed;
+export type HandoutEntry = HandoutRun | (Omit<SavedPlacement, 'remarks'> & Placed);
 
 export interface Handout {
   readonly title: string;
-  readonly runs: readonly HandoutRun[];
+  readonly runs: readonly HandoutEntry[];
   /** The run that was on screen last. */
   readonly index: number;
   /** An author's changes to a run become part of the handout, whereas a reader's are a detour. */
@@ -30,10 +28,12 @@ export interface Handout {
 
 /** A read-only store. Its value stays the same object until one of its fields changes. */
 export const handoutOf = cachedPerObject(({ screen: { work } }: Lab) => {
-  const runOf = cachedPerObject((entry: Entry): HandoutRun => {
-    const shared = { ...recordingOf(entry), provenance: entry.runs[0]!.provenance };
-    const plugin = work.cache.plugins.get(shared.trace.scenario.protocol)!;
-    return { id: entry.id, plugin, shared, remarks: entry.remarks };
+  const runOf = cachedPerObject(({ id, runs, remarks, placement, isUnlocked = false }: Entry): HandoutEntry => {
+    const [a, b] = runs.map((run) => {
+      const shared = { ...shownBranch(run).recording, provenance: run.provenance };
+      return { plugin: work.cache.plugins.get(shared.trace.scenario.protocol)!, shared };
+    });
+    return placement ? { id, remarks, placement } : { id, remarks, ...a!, second: b && { ...b, isUnlocked } };
   });
   const runsOf = cachedPerObject((entries: readonly Entry[]) => entries.map(runOf));
   let latest: Handout | null = null;
@@ -68,16 +68,16 @@ export async function hidingRunIf<T>(lab: Lab, isHandout: boolean, open: () => P
 }
 
 /** The run from which the one on screen comes, even if the user has changed it since. */
-export function relatedRun(lab: Lab): HandoutRun | null {
+export function relatedRun(lab: Lab): HandoutEntry | null {
   const { id, from = id } = lab.screen.work.entry;
   const runs = handoutOf(lab).getState()?.runs;
   return runs?.find((run) => run.id === from) ?? null;
 }
 
 /** The run that is on screen exactly as its author left it. */
-export function runOnScreen(lab: Lab): HandoutRun | null {
+export function runOnScreen(lab: Lab): HandoutEntry | null {
   const run = relatedRun(lab);
-  return run?.id === lab.screen.work.entry.id && lab.paired === null ? run : null;
+  return run?.id === lab.screen.work.entry.id ? run : null;
 }
 
 /** The address bar also keeps the handout during a detour, and while its author builds another run. */
@@ -90,6 +90,10 @@ export function handoutForAddress(lab: Lab): Handout | null {
 export function remarksToCheck({ runs }: Handout): readonly Remark[] {
   const remarks = runs.flatMap((run) => run.remarks);
   return remarks.filter(({ where, place, needsCheck }) => needsCheck || place === null || where === 'unplaced');
+}
+
+export function isSingleRun(entry: HandoutEntry): boolean {
+  return entry.placement === undefined && entry.second === undefined;
 }
 
 export function isWriting(lab: Lab): boolean {
@@ -106,7 +110,8 @@ export function hasNextRun(lab: Lab): boolean {
 
 /** Where Next round has to stop, even in the middle of a round. It stops at conclusions anyway. */
 export function stopsOfRemarks(lab: Lab): readonly Place[] {
-  return runOnScreen(lab)?.remarks.flatMap(({ place }) => (place?.kind === 'round' ? place : [])) ?? [];
+  const run = runOnScreen(lab);
+  return run && isSingleRun(run) ? run.remarks.flatMap(({ place }) => (place?.kind === 'round' ? place : [])) : [];
 }
 
 /** The text of the remarks at a place, with a line for each. */

@@ -4,13 +4,16 @@ import type { PluginSource } from '#model/plugin.ts';
 import { parseChecked } from './checked.ts';
 import { runsIn } from './fence.ts';
 import { readFile, writeFile } from './file.ts';
+import { NEWEST_FORMAT } from './format.ts';
 import {
   findExcess,
   handoutProblem,
   openHandout,
   type HandoutProblem,
   type ListedHandout,
+  type ListedRun,
   type SavedHandout,
+  type SavedRun,
 } from './handout.ts';
 import { handoutInLink } from './handout-link.ts';
 import { splitRemarks } from './plan-remarks.ts';
@@ -19,7 +22,12 @@ import { explain } from './strings/strings.ts';
 import { linkInWebPage } from './web-page.ts';
 
 const Lines = v.optional(v.array(v.string()));
-const RunForm = v.looseObject({ remarks: Lines, plan: Lines });
+const RunForm = v.looseObject({
+  remarks: Lines,
+  plan: Lines,
+  comparison: v.optional(v.looseObject({ unlocked: v.optional(v.boolean()), b: v.looseObject({}) })),
+  placement: v.optional(v.strictObject({ plan: v.unknown(), follow: v.optional(v.nullable(v.string())) })),
+});
 const HandoutForm = v.looseObject({
   ...RunForm.entries,
   title: v.optional(v.string()),
@@ -27,12 +35,18 @@ const HandoutForm = v.looseObject({
 });
 
 export function writeHandoutFile({ title, runs }: SavedHandout): string {
-  const [first, ...next] = runs.map(({ plugin, shared, remarks }) => {
+  const formOf = ({ plugin, shared }: Pick<SavedRun, 'plugin' | 'shared'>): object => {
     // A run that still has a description got it from the lab, not from the author.
-    const { consensusLab, about: _, ...run } = JSON.parse(writeFile(plugin, { ...shared, position: 0 }));
-    return { consensusLab, remarks: remarks.map(printRemark), ...run };
+    const { about: _, ...form } = JSON.parse(writeFile(plugin, { ...shared, position: 0 }));
+    return form;
+  };
+  const [first, ...next] = runs.map((run) => {
+    const common = { consensusLab: NEWEST_FORMAT, remarks: run.remarks.map(printRemark) };
+    if (run.placement) return { ...common, placement: { plan: run.placement.plan, follow: run.placement.follow } };
+    const comparison = run.second && { comparison: { unlocked: run.second.isUnlocked, b: formOf(run.second) } };
+    return { ...common, ...formOf(run), ...comparison };
   });
-  const form = { consensusLab: first.consensusLab, title, ...first, ...(next.length > 0 && { next }) };
+  const form = { consensusLab: NEWEST_FORMAT, title, ...first, ...(next.length > 0 && { next }) };
   return `${JSON.stringify(form, null, 2)}\n`;
 }
 
@@ -43,12 +57,19 @@ export function handoutInFile(text: string): ListedHandout | HandoutProblem | nu
   const { title, next = [], ...first } = read.form;
   // A further run has the format of its file, unless it names its own.
   const forms = [first, ...next.map((form) => ({ consensusLab: first['consensusLab'], ...form }))];
-  const runs = forms.map((form) => ({
-    open: (plugins: readonly PluginSource[]) => readFile(plugins, JSON.stringify(form)),
-    remarks: [...(form.remarks ?? []).map(parseRemark), ...splitRemarks(form.plan ?? []).remarks],
-  }));
-  if (title === undefined && runs.length === 1 && runs[0]!.remarks.length === 0) return null;
-  return findExcess(title ?? '', runs) ?? findMisplacedField(forms) ?? { title: plainTitle(title ?? ''), runs, own: 0 };
+  const runs = forms.map((form): ListedRun => {
+    const { placement, comparison } = form;
+    const remarks = [...(form.remarks ?? []).map(parseRemark), ...splitRemarks(form.plan ?? []).remarks];
+    if (placement !== undefined) return { plan: placement.plan, follow: placement.follow ?? null, remarks };
+    const opener = (run: object) => (plugins: readonly PluginSource[]) =>
+      readFile(plugins, JSON.stringify({ consensusLab: first['consensusLab'], ...run }));
+    const second = comparison && { open: opener(comparison.b), isUnlocked: comparison.unlocked === true };
+    return { open: opener(form), second, remarks };
+  });
+  if (title === undefined && runs.length === 1 && runs[0]!.remarks.length === 0 && !first.placement) return null;
+  const own = runs.findIndex((run) => 'open' in run);
+  const handout = { title: plainTitle(title ?? ''), runs, own: own < 0 ? null : own };
+  return findExcess(title ?? '', runs) ?? findMisplacedField(forms) ?? handout;
 }
 
 /** Like `handoutInFile`, for any text that `readFile` opens, which includes a saved page. */
@@ -60,8 +81,10 @@ function findMisplacedField(forms: readonly object[]): HandoutProblem | null {
   for (const [index, form] of forms.entries()) {
     const nested = ['title', 'next'].find((field) => field in form);
     if (nested !== undefined) return handoutProblem((strings) => strings.onlyInFirst(index + 1, nested));
-    const other = ['comparison', 'measure'].find((field) => field in form);
-    if (other !== undefined) return handoutProblem((strings) => strings.takesNone(other));
+    if ('measure' in form) return handoutProblem((strings) => strings.takesNone('measure'));
+    const unused =
+      'placement' in form && Object.keys(form).find((key) => !/^(consensusLab|remarks|placement)$/.test(key));
+    if (unused) return handoutProblem((strings) => strings.besidePlacement(index + 1, unused));
   }
   return null;
 }

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import type { SavedRun } from './handout.ts';
 import { splitInlinePlan, splitPlan } from '#model/split-plan.ts';
 import { printPlan } from '#model/text.ts';
 import { plugins } from '#protocols/index.ts';
@@ -60,7 +61,7 @@ describe('a handout', () => {
     expect(fragment).toMatch(/^s=16\.[\w-]+&t=0&open=none&r=[\w-]+$/);
     for (const copy of [await openLink(`#${fragment}`), await handoutFrom(JSON.parse(writeHandoutFile(handout)))]) {
       expect(outlineOf(copy)).toEqual(OUTLINE);
-      expect(copy.runs.map(({ shared }) => printPlan(shared.trace.scenario.plan))).toEqual([
+      expect(copy.runs.map(({ shared }) => printPlan(shared!.trace.scenario.plan))).toEqual([
         '600ms crash leader',
         '10ms request c1 put x 1',
       ]);
@@ -150,7 +151,9 @@ describe('a damaged handout', () => {
     [{ next: [{ protocol: 'raft', next: [] }] }, /^run 2 has the field 'next'/],
     [{ next: [{ protocol: 'raft', remarks: 'x' }] }, /next\.0\.remarks is "x", but should be Array/],
     [{ measure: { duration: 1, warmUp: 0 } }, /the field 'measure' cannot have/],
-    [{ comparison: {} }, /the field 'comparison' cannot have/],
+    [{ comparison: {} }, /comparison\.b/],
+    [{ next: [{ placement: { plan: {} }, seed: 2 }] }, /^run 2 is a key placement, which has no field 'seed'/],
+    [{ next: [{ placement: { plan: {} } }] }, /^run 2: .*members/],
   ])('says what is wrong with %j', async (fields, message) => {
     const read = await readHandoutFile(plugins, JSON.stringify({ ...TWO_RUNS, ...fields }));
     expect(read).toEqual({ problem: { en: expect.stringMatching(message) } });
@@ -175,7 +178,7 @@ describe('remarks in a plan', () => {
   });
 
   test('do not change the recording of a file to which they are added', async () => {
-    const { plugin, shared } = (await handoutFrom(TWO_RUNS)).runs[0]!;
+    const { plugin, shared } = (await handoutFrom(TWO_RUNS)).runs[0] as SavedRun;
     const recording = withChecksum(plugin, { trace: { ...shared.trace, length: 90 }, position: 0 });
     const form = JSON.parse(writeFile(plugin, recording));
     form.plan.unshift('100ms remark Early.');

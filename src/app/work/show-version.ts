@@ -1,6 +1,7 @@
 /** Puts an earlier or another version of the work on screen. Call these functions only from the screen's queue. */
 import { pluginNamed, tryShared, type PluginError } from '#app/plugins/plugins.ts';
 import type { Trace } from '#model/trace.ts';
+import { coverRun } from './placement-entry.ts';
 import { rebuildRun } from './rebuild-run.ts';
 import type { Shown, Work } from './work.ts';
 import {
@@ -60,20 +61,31 @@ async function show(work: Work, record: WorkRecord, isOpening: boolean): Promise
     const loadError = await loadPlugin(work, traceOf(run));
     if (loadError !== null) return { parameters: null, loadError };
   }
+  // During a replay, a draft may be saved or a remark may find its place.
+  const latest = (): WorkRecord => {
+    const { id, drafts, workspace } = work.record;
+    return { ...record, ...(record.id === id && { drafts }), ...(isUnchanged && { workspace }) };
+  };
+  if (entry.placement !== undefined) {
+    coverRun(work);
+    work.switchTo(latest());
+    work.site!.openPlacementPage();
+    return { parameters: '', loadError: null };
+  }
   const rebuilt = [];
   for (const [side, run] of entry.runs.entries()) {
     const plugin = cache.plugins.get(traceOf(run).scenario.protocol)!;
     rebuilt.push(await rebuildRun(screen.runs()[0]!, plugin, run, positions[side], cache.branches));
   }
   const { length: present } = screen.runs();
+  const opens = isOpening || work.uncoverRun !== null;
+  work.uncoverRun = null;
   if (rebuilt.length > present) await work.site!.openSecondRun();
   // The workers start in the background, and the record follows the runs at once.
   const starting = rebuilt.map(({ view }, side) =>
-    screen.runs()[side]!.restore({ ...view, time: Math.max(time, view.time) }, isOpening || side >= present),
+    screen.runs()[side]!.restore({ ...view, time: Math.max(time, view.time) }, opens || side >= present),
   );
-  // During the replay, a draft may have been saved or a remark may have found its place.
-  const { id, drafts, workspace } = work.record;
-  work.switchTo({ ...record, ...(record.id === id && { drafts }), ...(isUnchanged && { workspace }) }, isOpening);
+  work.switchTo(latest(), isOpening);
   await work.narration?.show(shows);
   await Promise.all(starting);
   return { parameters, loadError: rebuilt.find(({ loadError }) => loadError !== null)?.loadError ?? null };

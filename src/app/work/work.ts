@@ -57,6 +57,7 @@ export interface Site {
   resumeMode(parameters: string): Promise<void>;
   /** Adds a second run to the screen. */
   openSecondRun(): Promise<void>;
+  openPlacementPage(): void;
 }
 
 /** `parameters` are those of the viewpoint that is now on screen, or null if nothing has changed. */
@@ -72,6 +73,8 @@ export class Work {
   readonly left = new Map<string, WorkRecord>();
   narration: Narration | undefined;
   site: Site | undefined;
+  /** Set while a key placement is the current entry. It makes the run behind that page current again. */
+  uncoverRun: (() => void) | null = null;
   readonly screen: WorkScreen;
   /** Set while changes join the latest step of Undo. */
   private isJoining = false;
@@ -164,12 +167,15 @@ export class Work {
 
   /** A run calls this before it changes. */
   willChange(change: RunChange): void {
+    if (change !== 'open') this.uncoverRun?.();
+    this.uncoverRun = null;
     if (change === 'open' && !this.keepsHandout) this.noteViewpoint();
     else this.mark();
   }
 
   /** Records the runs on screen. An author's edit changes the handout, and anyone else's begins a detour. */
   changed(change: RunChange): void {
+    this.uncoverRun?.();
     const states = this.screen.runs().map(({ store }) => store.getState());
     if (change === 'open' || change === 'replace') {
       const entry = { id: randomId(), runs: [storeRun(states[0]!)], remarks: [] };

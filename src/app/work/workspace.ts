@@ -4,6 +4,7 @@ import type { RunState } from '#app/run/run-state.ts';
 import type { SavedRemark } from '#app/share/remark-lines.ts';
 import type { Shared } from '#app/share/shared.ts';
 import type { Millis } from '#model/protocol.ts';
+import type { Plan } from '#placement/lab/plan.ts';
 
 export interface Workspace {
   readonly handout: StoredHandout | null;
@@ -17,10 +18,11 @@ export interface StoredHandout {
   readonly entries: readonly Entry[];
 }
 
-/** What the screen shows at one time. A comparison has two runs. */
+/** What the screen shows at one time. A comparison has two runs, and a key placement has none. */
 export interface Entry {
   readonly id: string;
   readonly runs: readonly StoredRun[];
+  readonly placement?: Placement | undefined;
   /** Once they have places, they are in reading order, with the unplaced ones last. */
   readonly remarks: readonly Remark[];
   /** Set if an action in one run of a comparison leaves the other alone. */
@@ -29,6 +31,17 @@ export interface Entry {
   readonly from?: string;
   /** Set while the actions are those of whoever sent the link or the file. */
   readonly isReceived?: boolean;
+}
+
+export interface Placement {
+  readonly plan: Plan;
+  /** The number of the plan's changes that have been applied. */
+  readonly at: number;
+  readonly follow: string | null;
+  /** The tool's record of an exercise as it was typed. */
+  readonly typed?: object | null;
+  /** Set if it has the user's own keys, which must stay out of the address. */
+  readonly isPrivate: boolean;
 }
 
 export interface StoredRun extends Pick<
@@ -48,6 +61,7 @@ export interface StoredBranch extends Pick<Branch, 'id' | 'runId' | 'name' | 'pa
 /** A moment at which the screen can rest. A conclusion may be at the same event as the last round. */
 export interface Place {
   readonly kind: 'start' | 'round' | 'conclusion';
+  /** The event. In a comparison it counts milliseconds from 1, and in a key placement it counts the changes. */
   readonly to: number;
   readonly at: Millis;
 }
@@ -56,7 +70,7 @@ export interface Remark extends SavedRemark {
   /** Null if its moment is not in the run, and undefined until the run has been replayed. */
   readonly place?: Place | null;
   /** The remark as its author last left it, if the run has changed since. Every change is measured against this. */
-  readonly anchor?: Omit<SavedRemark, 'text'> & { readonly recording: Shared };
+  readonly anchor?: Omit<SavedRemark, 'text'> & { readonly recordings: readonly Shared[] };
   /** Set until the remark has followed the latest change of its run. */
   readonly isStale?: boolean;
 }
@@ -171,9 +185,9 @@ export function showsSameActions({ runs }: Entry, others: readonly StoredRun[]):
 /** Gives an entry other runs. If that changes what happens, its remarks have to find their moments again. */
 export function withRuns(entry: Entry, runs: readonly StoredRun[]): Entry {
   if (showsSameActions(entry, runs)) return { ...entry, runs };
-  const recording = recordingOf(entry);
+  const recordings = entry.runs.map((run) => shownBranch(run).recording);
   const remarks = entry.remarks.map((remark): Remark => {
-    const { where, needsCheck = false, anchor = { where, needsCheck, recording } } = remark;
+    const { where, needsCheck = false, anchor = { where, needsCheck, recordings } } = remark;
     return { ...remark, anchor, isStale: true };
   });
   return { ...entry, runs, remarks, isReceived: false, isUnlocked: runs.length > 1 && entry.isUnlocked === true };

@@ -18,7 +18,7 @@ import { singleArgument } from '#cli/arguments.ts';
 import { BadInput, defineCommand, EXIT, type Context } from '#cli/command.ts';
 import { findHeadline } from '#cli/conclusion.ts';
 import { createReport, printReports, type Report } from '#cli/document.ts';
-import { extendHandout, openInputHandout, warnOfUnplacedRemarks } from '#cli/handout.ts';
+import { extendHandout, openInputHandout, runsToReplay, warnOfUnplacedRemarks } from '#cli/handout.ts';
 import { openInput, openSecondRun, requireEvents, warnOfOldFormat } from '#cli/input.ts';
 import { cli, LANGUAGE } from '#cli/strings/strings.ts';
 import { linkInWebPage } from '#app/share/web-page.ts';
@@ -45,16 +45,21 @@ export const replay = defineCommand({
     checkOutputs(context, flags, { keeps: { html: (text) => linkInWebPage(text) !== null } });
     warnOfOldFormat(context, opened);
     const given = await openInputHandout(context, opened, flags);
-    const handout = extendHandout(given, opened, flags.title);
     const { second } = opened;
-    if (second !== undefined && handout !== null) throw new BadInput(cli.handout.takesNone);
     const runB = second === undefined ? null : await openSecondRun(context, second);
-    const runs = handout?.runs ?? [opened, ...(runB === null ? [] : [runB])].map((run) => ({ ...run, remarks: [] }));
+    const b = runB === null ? undefined : { plugin: runB.plugin, shared: runB.shared, isUnlocked: !second!.locked };
+    const handout = extendHandout(given, { ...opened, second: b }, flags.title);
+    const plain = [opened, ...(runB === null ? [] : [runB])].map(({ plugin, shared }) => ({
+      plugin,
+      shared,
+      remarks: [],
+    }));
+    const runs = handout === null ? plain : runsToReplay(context, handout);
     const replays: Replay[] = [];
     for (const [index, run] of runs.entries()) {
       const label = runs.length === 1 ? '' : `${cli.handout.run(index + 1, runs.length)}: `;
       const warn = (line: string): void => context.warn(label + line);
-      if (index > 0 && runB !== null) warnOfOldFormat({ ...context, warn }, runB);
+      if (index === 1 && runB !== null) warnOfOldFormat({ ...context, warn }, runB);
       const isRecorded = handout === null && run.shared.trace.length > 0;
       const whole = isRecorded ? run : { ...run, shared: (await playWholeRun(run)).shared };
       replays.push(await replayOne({ ...context, warn }, flags, whole, opened.link, label));

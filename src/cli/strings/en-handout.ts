@@ -18,7 +18,9 @@ export const handoutEnglish = {
   onlyOwnRun: (why: string) => `only one run is used, because the remarks and further runs could not be opened: ${why}`,
   otherRun: 'the link shows a run that is not one of them; go back to the remarks on the page, and copy that link',
   takesNone:
-    'a comparison, an exercise, a lesson, a question and a run of attached programs take no title or remarks; use --html with --note',
+    'an exercise, a lesson, a question and a run of attached programs take no title or remarks; use --html with --note',
+  placements: (count: number) => `the handout has ${quantity(count, 'key placement')}, which only the page shows`,
+  placementInPage: '--html: a web page cannot show a key placement; share the link or a .lab.json file instead',
   notMeasured: 'a measured run has no title or remarks, so its link and its file will not have them',
   leftOut: (number: number, all: number) =>
     `this is run ${number} of ${all}, and the others are not checked; replay checks them all`,

@@ -25,6 +25,7 @@ export const en = {
     notOpened: (why: string) => `The remarks and further runs could not be opened: ${why}.`,
     inRunB: (problem: string) => `run B: ${problem}`,
     leftOut: 'The link or file has further runs, which were not used. replay() checks them all.',
+    placement: 'The handout has a key placement, which only the page shows.',
     failed: (index: number) => `A further run has not passed; see next[${index}].`,
     ignoredInPlan: 'A result has no place for the plan’s remarks. The command run keeps them in its link.',
   },

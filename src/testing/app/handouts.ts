@@ -36,5 +36,8 @@ export async function handoutFrom(form: object): Promise<SavedHandout> {
 
 /** The title, and each run's protocol followed by its remarks. */
 export function outlineOf({ title, runs }: SavedHandout): readonly (string | readonly string[])[] {
-  return [title, ...runs.map(({ plugin, remarks }) => [plugin.protocol.name, ...remarks.map(printRemark)])];
+  return [
+    title,
+    ...runs.map(({ plugin, remarks }) => [plugin?.protocol.name ?? 'placement', ...remarks.map(printRemark)]),
+  ];
 }

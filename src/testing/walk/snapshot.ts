@@ -1,4 +1,5 @@
 /** All that the user can see of their work, read as the page reads it. */
+import { simulatedRunsOf } from '#app/share/handout.ts';
 import type { Lab } from '#app/lab.ts';
 import { readingOf } from '#app/narration/rounds/stops.ts';
 import { comparisonOf } from '#app/play/compare/comparison-status.ts';
@@ -71,7 +72,7 @@ export async function takeSnapshot(lab: Lab): Promise<Snapshot> {
     branches: branches.map(({ id, name, parent, script }) =>
       [id, `“${name}”`, canonical(parent), ...printScript(script)].join(' '),
     ),
-    handout: runs.map(({ shared: { trace } }) =>
+    handout: simulatedRunsOf({ title: '', runs }).map(({ shared: { trace } }) =>
       [trace.scenario.protocol, ...trace.scenario.servers, ...printScript(trace.script)].join(' '),
     ),
     remarks: [

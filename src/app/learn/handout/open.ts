@@ -10,6 +10,6 @@ export async function openSplits(lab: Lab, plugins: readonly PluginSource[], pro
   const handout = await lab.fetched('', readHandoutFile(plugins, splitsFile(lab.store.getState().language)));
   if (handout === null) return;
   if ('problem' in handout) throw new Error(handout.problem.en);
-  const index = handout.runs.findIndex(({ plugin }) => plugin.protocol.name === protocol);
+  const index = handout.runs.findIndex(({ plugin }) => plugin?.protocol.name === protocol);
   await showHandout(lab, handout, { shown: null, keepsPlace: false, first: Math.max(0, index) });
 }

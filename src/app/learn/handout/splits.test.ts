@@ -3,7 +3,7 @@
  * @module-tag slow
  */
 import { afterAll, describe, expect, test } from 'vitest';
-import { handoutOf } from '#app/play/handout.ts';
+import { handoutOf, type HandoutRun } from '#app/play/handout.ts';
 import { findPlace } from '#app/play/remarks/places.ts';
 import { goOn, onwardOf } from '#app/play/remarks/reader.ts';
 import { remarkOnScreen } from '#app/play/remarks/on-screen.ts';
@@ -91,7 +91,7 @@ const { runs } = handoutOf(lab).getState()!;
 
 /** The claims that the run does not support at this moment. */
 async function findFalse(protocol: string, moment: string, { by = [], not = [], now = [] }: Claims) {
-  const branch = await copyOf(runs.find(({ plugin }) => plugin.protocol.name === protocol)!);
+  const branch = await copyOf(runs.find(({ plugin }) => plugin?.protocol.name === protocol) as HandoutRun);
   const { to } = (await findPlace(branch, moment === 'start' ? 'end' : moment))!;
   const occurs = (goal: string) => (reachedAt(goal, branch) ?? Infinity) <= to;
   // A misspelt note would never occur.
@@ -123,10 +123,10 @@ test('a claim that is made at the wrong moment is caught', async () => {
 
 test('every run has five servers and the same split, and Raft has no check-quorum', () => {
   for (const { shared } of runs) {
-    expect(shared.trace.scenario.servers).toHaveLength(5);
-    expect(printPlan(shared.trace.scenario.plan)).toContain('partition n4,n5,c1 | n1,n2,n3,c2');
+    expect(shared!.trace.scenario.servers).toHaveLength(5);
+    expect(printPlan(shared!.trace.scenario.plan)).toContain('partition n4,n5,c1 | n1,n2,n3,c2');
   }
-  expect(runs[0]!.shared.trace.scenario.config['checkQuorum']).toBe(false);
+  expect(runs[0]!.shared!.trace.scenario.config['checkQuorum']).toBe(false);
 });
 
 test.each(LANGUAGES)(

@@ -230,6 +230,7 @@ export class Comparison {
     const { work } = this.labs[0].screen;
     let shown = work.entry;
     return work.store.subscribe(() => {
+      if (work.entry.placement !== undefined) return;
       const before = shown;
       shown = work.entry;
       const { locked } = this.store.getState();

@@ -26,6 +26,8 @@ interface Stop {
 const HORIZONS_MS = [250, 2_000, 16_000, Infinity];
 
 export class PairedRounds {
+  /** The time at which the latest animated press ends. */
+  targetTime: Millis = 0;
   private readonly labs: Pair<Lab>;
   private readonly act: (task: () => Promise<void>) => Promise<void>;
 
@@ -152,6 +154,7 @@ export class PairedRounds {
     const { branch, time } = this.states[side];
     const pace = new RoundPace(branch, time, events[side]!, at, () => lab.pause(), this.states[1 - side]!.branch);
     const { screen } = lab;
+    this.targetTime = at;
     let rest: Millis | null = null;
     screen.playAt({
       frame: (now, elapsed) => {

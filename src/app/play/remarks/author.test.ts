@@ -103,7 +103,7 @@ describe('after a change, remarks follow their moments, and Undo puts them back 
     await change(lab);
     expect(await outline(lab)).toEqual(expected);
     const { shared, remarks } = (await settledHandout(lab)).runs[0]!;
-    expect(Math.max(...remarks.map(({ place }) => place?.to ?? 0))).toBeLessThanOrEqual(shared.trace.length);
+    expect(Math.max(...remarks.map(({ place }) => place?.to ?? 0))).toBeLessThanOrEqual(shared!.trace.length);
     expect(await outline(await openLinkOf(lab))).toEqual(expected);
     lab.undo();
     expect(await linesOf(lab)).toEqual(before);
@@ -164,7 +164,7 @@ test('an action can still be undone after a visit to another run', async () => {
   await goToRun(lab, 1);
   await goToRun(lab, 0);
   lab.undo();
-  expect((await settledHandout(lab)).runs[0]!.shared.trace.script).toEqual([]);
+  expect((await settledHandout(lab)).runs[0]!.shared!.trace.script).toEqual([]);
 });
 
 test('deleting the first of two equal steps leaves the second its remark', async () => {
@@ -211,7 +211,7 @@ test('a duplicate is changed without its original, and runs can be added, moved 
   moveRunUp(lab, 2);
   const runsOf = async () =>
     (await settledHandout(lab)).runs.map(
-      ({ shared: { trace } }) => `${trace.scenario.protocol} ${trace.scenario.servers.length}`,
+      ({ shared }) => `${shared!.trace.scenario.protocol} ${shared!.trace.scenario.servers.length}`,
     );
   expect(await runsOf()).toEqual(['raft 3', 'paxos 5', 'raft 5']);
   expect(await linesOf(lab)).toEqual(lines);
@@ -231,7 +231,7 @@ test('editing the start keeps the run in the handout', async () => {
   const lab = await writeAboutCrash();
   controllerOf(lab).editStart(0);
   await lab.run.restartFrom({ ...lab.store.getState().branch.scenario, seed: 5 });
-  expect((await settledHandout(lab)).runs.map(({ shared }) => shared.trace.scenario.seed)).toEqual([5]);
+  expect((await settledHandout(lab)).runs.map(({ shared }) => shared!.trace.scenario.seed)).toEqual([5]);
 });
 
 test('what a presenter tries stays out of the run, even after the presentation', async () => {
@@ -246,7 +246,7 @@ test('what a presenter tries stays out of the run, even after the presentation',
   await backToRemarks(lab);
   expect([lab.store.getState().branch.script, remarkOnScreen(lab)]).toEqual([[], 'a']);
   await lab.choose(parse('crash n2'));
-  expect((await settledHandout(lab)).runs[0]!.shared.trace.script).toHaveLength(1);
+  expect((await settledHandout(lab)).runs[0]!.shared!.trace.script).toHaveLength(1);
 });
 
 test('the author cannot exceed the limits, so the link always opens', async () => {

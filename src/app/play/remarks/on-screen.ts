@@ -3,9 +3,12 @@ import type { Lab } from '#app/lab.ts';
 import { endOfStart } from '#app/narration/rounds/stops.ts';
 import { isAt, remarkAt, runOnScreen, type Place, type Remark } from '#app/play/handout.ts';
 import { controllerOf } from '#app/play/stepping/controller.ts';
+import { otherPlaceOnScreen } from './other-entries.ts';
 
 /** While a round is playing, this is its end. */
 export function placeOnScreen(lab: Lab): Place {
+  const other = otherPlaceOnScreen(lab);
+  if (other !== null) return other;
   const { roundTarget, showsConclusion, lull } = controllerOf(lab);
   const { branch, cursor } = lab.store.getState();
   const start = endOfStart(branch);

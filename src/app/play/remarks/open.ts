@@ -6,8 +6,8 @@ import { controllerOf } from '#app/play/stepping/controller.ts';
 import { randomId } from '#app/run/random-id.ts';
 import { digest } from '#app/share/codec.ts';
 import { readHandoutFile } from '#app/share/handout-file.ts';
-import type { SavedHandout, SavedRun } from '#app/share/handout.ts';
-import type { DraftLink, Entry } from '#app/work/workspace.ts';
+import { simulatedRunsOf, type SavedHandout, type SavedPlacement, type SavedRun } from '#app/share/handout.ts';
+import type { DraftLink, Entry, StoredRun } from '#app/work/workspace.ts';
 import type { PluginSource } from '#model/plugin.ts';
 import { sentenceIn } from '#model/sentence.ts';
 import { drafts, keepDrafts } from './drafts.ts';
@@ -33,19 +33,23 @@ interface Options {
 }
 
 export async function showHandout(lab: Lab, saved: SavedHandout, options: Options): Promise<void> {
-  const { shown, keepsPlace, first = 0, draft } = options;
+  const { keepsPlace, first = 0, draft } = options;
   const { work } = lab.screen;
-  const { id, runs } = work.entry;
-  const entries = saved.runs.map((run, index) => (index === shown ? { id, runs, remarks: run.remarks } : entryOf(run)));
-  for (const { plugin, shared } of saved.runs) work.cache.plugins.set(shared.trace.scenario.protocol, plugin);
+  const { entry } = work;
+  // A link for readers has only run A of its own comparison.
+  const isWhole = entry.runs.length === (saved.runs[options.shown ?? 0]!.second ? 2 : 1);
+  const shown = isWhole ? options.shown : null;
+  const entries = saved.runs.map((run, index) => (index === shown ? { ...entry, remarks: run.remarks } : entryOf(run)));
+  for (const { plugin, shared } of simulatedRunsOf(saved))
+    work.cache.plugins.set(shared.trace.scenario.protocol, plugin);
   const handout = { id: randomId(), title: saved.title, entries };
   // The address of a reader's detour has the handout beside its own run.
-  const trials = shown === null ? [{ id, runs, remarks: [], ...(keepsPlace && { from: entries[0]!.id }) }] : [];
+  const trials = shown === null ? [{ ...entry, remarks: [], ...(keepsPlace && { from: entries[0]!.id }) }] : [];
   attachHandouts(lab);
-  if (shown !== null || keepsPlace) work.reopenAs({ handout, trials });
-  else work.start({ handout, trials }, id);
+  if (options.shown !== null || keepsPlace) work.reopenAs({ handout, trials });
+  else work.start({ handout, trials }, entry.id);
   if (draft !== undefined) work.annotate({ drafts: { [handout.id]: draft } });
-  if (!keepsPlace) {
+  if (!keepsPlace || shown !== options.shown) {
     controllerOf(lab).guide?.end();
     return goToRun(lab, first);
   }
@@ -53,13 +57,24 @@ export async function showHandout(lab: Lab, saved: SavedHandout, options: Option
   lookAhead(lab);
 }
 
-function entryOf({ plugin, shared: { trace, checksum, steps, provenance = {} }, remarks }: SavedRun): Entry {
+function entryOf(saved: SavedRun | SavedPlacement): Entry {
+  const entry = { id: randomId(), remarks: saved.remarks };
+  if (saved.placement === undefined) {
+    const { second } = saved;
+    return { ...entry, runs: [saved, ...(second ? [second] : [])].map(runOf), isUnlocked: second?.isUnlocked === true };
+  }
+  const { keys } = saved.placement.plan;
+  const isPrivate = keys.kind === 'pasted' && keys.ring === undefined;
+  return { ...entry, runs: [], placement: { ...saved.placement, at: 0, isPrivate } };
+}
+
+function runOf({ plugin, shared }: Pick<SavedRun, 'plugin' | 'shared'>): StoredRun {
+  const { trace, checksum, steps, provenance = {} } = shared;
   const scenarioId = scenarioIdOf(plugin, trace.scenario);
   const recording = { trace, checksum, steps, position: 0 };
   const branches = [{ id: 1, runId: randomId(), name: '', parent: null, recording }];
   const original = { scenarioId, scenario: trace.scenario };
-  const run = { scenarioId, original, about: '', provenance, property: null, branchId: 1, branches };
-  return { id: randomId(), runs: [run], remarks };
+  return { scenarioId, original, about: '', provenance, property: null, branchId: 1, branches };
 }
 
 /** Does nothing if the draft is gone, and says why if it cannot be opened. */

@@ -14,7 +14,7 @@ import { AFTER_PLAN_MS } from '#model/plan-lines.ts';
 import type { Round } from '#model/story/story.ts';
 
 /** A run that has more rounds than this after an event counts as endless, as it is under traffic. */
-const MAX_ROUNDS = 300;
+export const MAX_ROUNDS = 300;
 
 /** It is fixed when first asked for, so that a link cannot make the page simulate without end. */
 export const lastEventOf = cachedPerObject((branch: Branch) => branch.moments.length - 1 + MOST_EVENTS_AHEAD);

@@ -1,9 +1,17 @@
 /** Finds the places of remarks that came from a link or a file, or whose run has changed. */
 import type { Lab } from '#app/lab.ts';
-import { handoutOf, runOnScreen, type HandoutRun, type Remark } from '#app/play/handout.ts';
+import {
+  handoutOf,
+  isSingleRun,
+  runOnScreen,
+  type HandoutEntry,
+  type HandoutRun,
+  type Remark,
+} from '#app/play/handout.ts';
 import { controllerOf } from '#app/play/stepping/controller.ts';
 import { cutAfter, violatedAt, type Branch } from '#app/run/branch.ts';
 import { cachedPerObject } from '#base/maps.ts';
+import { placeInOtherEntry } from './other-entries.ts';
 import { followPin, pinAt, type Pin } from './pins.ts';
 import { findPlace, whereOf } from './places.ts';
 import { copies, copyOf, findRun, setRemarks } from './runs.ts';
@@ -13,20 +21,27 @@ type Anchor = NonNullable<Remark['anchor']>;
 const needsPlace = ({ place, isStale }: Remark): boolean => place === undefined || isStale === true;
 
 /** Remarks that the author rewrites in the meantime stay as they are. */
-export async function placeRemarks(lab: Lab, run: HandoutRun): Promise<void> {
+export async function placeRemarks(lab: Lab, run: HandoutEntry): Promise<void> {
   const open = run.remarks.filter(needsPlace);
   if (open.length === 0) return;
+  const copy = run.placement === undefined && isSingleRun(run) ? await copyFromScreen(lab, run) : undefined;
+  const placed = new Map<Remark, Remark>();
+  for (const remark of open)
+    placed.set(remark, await (copy ? place(run as HandoutRun, copy, remark) : placeInOtherEntry(run, remark)));
+  for (const { trace } of open.flatMap(({ anchor }) => anchor?.recordings ?? []))
+    if (trace !== run.shared?.trace) copies.delete(trace);
+  const remarks = findRun(lab, run.id)?.remarks ?? [];
+  const latest = remarks.map((remark) => placed.get(remark) ?? remark);
+  if (remarks.some((remark) => placed.has(remark))) setRemarks(lab, run.id, latest, copy && (() => copy));
+}
+
+/** Like `copyOf`, but a run that is on screen needs no replay. */
+function copyFromScreen(lab: Lab, run: HandoutRun): Promise<Branch> {
   const { branch } = lab.store.getState();
   const { trace } = run.shared;
   if (runOnScreen(lab) === run && !copies.has(trace) && branch.moments.length > trace.length)
     copies.set(trace, Promise.resolve(cutAfter(branch, trace.length)));
-  const copy = await copyOf(run);
-  const placed = new Map<Remark, Remark>();
-  for (const remark of open) placed.set(remark, await place(run, copy, remark));
-  for (const { anchor } of open) if (anchor && anchor.recording.trace !== trace) copies.delete(anchor.recording.trace);
-  const remarks = findRun(lab, run.id)?.remarks ?? [];
-  const latest = remarks.map((remark) => placed.get(remark) ?? remark);
-  if (remarks.some((remark) => placed.has(remark))) setRemarks(lab, run.id, latest, () => copy);
+  return copyOf(run);
 }
 
 /** Null if the remark had no place. */
@@ -36,7 +51,7 @@ async function place({ plugin }: HandoutRun, copy: Branch, { isStale: _, ...rema
   const { anchor } = remark;
   if (anchor === undefined) return { ...remark, place: await findPlace(copy, remark.where) };
   if (!pins.has(anchor)) {
-    const written = await copyOf({ plugin, shared: anchor.recording });
+    const written = await copyOf({ plugin, shared: anchor.recordings[0]! });
     const found = await findPlace(written, anchor.where);
     pins.set(anchor, found && (await pinAt(written, found)));
   }
@@ -62,9 +77,9 @@ export const placingOf = cachedPerObject((lab: Lab) => {
       const traces = new Set(
         handoutOf(lab)
           .getState()
-          ?.runs.map(({ shared }) => shared.trace),
+          ?.runs.map(({ shared }) => shared?.trace),
       );
-      for (const { shared } of before) if (!traces.has(shared.trace)) copies.delete(shared.trace);
+      for (const { shared } of before) if (shared && !traces.has(shared.trace)) copies.delete(shared.trace);
       if (watched !== undefined) await returnToRemark(lab, watched);
     };
     const old = before.find(({ id }) => id === run?.id);
@@ -76,10 +91,10 @@ export const placingOf = cachedPerObject((lab: Lab) => {
 });
 
 /** The remark at which the author was, if they have just changed the number of servers. */
-function findWatchedAnchor(lab: Lab, before: HandoutRun, run: HandoutRun): Anchor | undefined {
-  const [was, is] = [before, run].map(({ shared }) => shared.trace.scenario.servers.length);
+function findWatchedAnchor(lab: Lab, before: HandoutEntry, run: HandoutEntry): Anchor | undefined {
+  const [was, is] = [before, run].map(({ shared }) => shared?.trace.scenario.servers.length);
   const left = lab.screen.work.record.past.at(-1)?.viewpoints[0];
-  if (was === is || left?.shows !== 'round') return undefined;
+  if (was === is || !isSingleRun(run) || left?.shows !== 'round') return undefined;
   const { event } = left.positions[0]!;
   return run.remarks.find((remark) => remark.isStale && remark.place?.kind === 'round' && remark.place.to === event)
     ?.anchor;

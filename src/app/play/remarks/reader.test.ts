@@ -178,13 +178,13 @@ test.each([
   const lab = await openForm({ ...TWO_RUNS, remarks: ['event 20: Here.', 'end: There.'] });
   await goOn(lab);
   await controllerOf(lab).next();
-  const before = structuredClone(handoutOf(lab).getState()!.runs[0]!.shared.trace);
+  const before = structuredClone(handoutOf(lab).getState()!.runs[0]!.shared!.trace);
   await act(lab);
   expect([runOnScreen(lab), remarkOnScreen(lab), onwardOf(lab)]).toEqual([null, '', 'back']);
   await stepTo(lab, 'Conclusion');
   await backToRemarks(lab);
   expect([placeOnScreen(lab).to, remarkOnScreen(lab)]).toEqual([20, 'Here.']);
-  expect((await settledHandout(lab)).runs[0]!.shared.trace).toEqual(before);
+  expect((await settledHandout(lab)).runs[0]!.shared!.trace).toEqual(before);
 });
 
 test('the list of steps has the remarks that the reader has reached, each under its step', async () => {

@@ -1,6 +1,6 @@
 /** Changes a handout's runs, and replays them off screen, so that looking for a moment gives nothing away. */
 import type { Lab } from '#app/lab.ts';
-import { handoutOf, type HandoutRun, type Remark } from '#app/play/handout.ts';
+import { handoutOf, type HandoutEntry, type HandoutRun, type Remark } from '#app/play/handout.ts';
 import type { Branch } from '#app/run/branch.ts';
 import { replayInSlices } from '#app/run/replay-in-slices.ts';
 import { recordBranch } from '#app/work/stored-run.ts';
@@ -9,7 +9,7 @@ import type { Trace } from '#model/trace.ts';
 import { inReadingOrder } from './places.ts';
 
 /** Returns undefined if the run has been removed, or its handout closed. */
-export function findRun(lab: Lab, id: string): HandoutRun | undefined {
+export function findRun(lab: Lab, id: string): HandoutEntry | undefined {
   const runs = handoutOf(lab).getState()?.runs;
   return runs?.find((run) => run.id === id);
 }
@@ -19,9 +19,9 @@ export function setRemarks(lab: Lab, id: string, remarks: readonly Remark[], lon
   const { work } = lab.screen;
   const { workspace } = work.record;
   const entry = findEntry(workspace, id)!;
-  const { length } = recordingOf(entry).trace;
   let { runs } = entry;
-  if (longer !== undefined && remarks.some(({ place }) => place && place.to > length)) {
+  const isBeyond = ({ place }: Remark): boolean => (place?.to ?? 0) > recordingOf(entry).trace.length;
+  if (longer !== undefined && runs.length === 1 && remarks.some(isBeyond)) {
     const copy = longer();
     const recording = recordBranch(copy);
     const { branches, branchId } = runs[0]!;

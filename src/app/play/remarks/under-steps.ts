@@ -7,6 +7,7 @@ import { rankOf } from './places.ts';
 
 /** The remarks that have a place. A reader gets only those that they have reached. */
 export function visibleRemarks(lab: Lab): readonly Remark[] {
+  if (lab.screen.work.entry.runs.length !== 1) return [];
   const here = placeOnScreen(lab);
   const isReached = (remark: Remark): boolean => isAt(lab, remark, here) || rankOf(remark.place!) < rankOf(here);
   return runOnScreen(lab)?.remarks.filter((remark) => remark.place && (isWriting(lab) || isReached(remark))) ?? [];

@@ -8,6 +8,8 @@ export interface Context {
   readonly source: 'simulated' | 'second' | 'live' | 'recording';
   readonly traffic: 'unsupported' | 'off' | 'on';
   readonly start: 'unsupported' | 'closed' | 'editing';
+  /** A key placement covers the run. */
+  readonly showsPlacement: boolean;
   readonly embedded: boolean;
   readonly presenting: boolean;
   readonly isCore: boolean;
@@ -20,7 +22,8 @@ export type Capabilities = Readonly<ReturnType<typeof capabilitiesOf>>;
 
 export function capabilitiesOf(context: Context) {
   const { mode, role, source, traffic, start, embedded, presenting, isCore, isAsking, isFreePlay } = context;
-  const isAttached = source === 'live' || source === 'recording';
+  const isAttached = ['live', 'recording'].includes(source);
+  const isStorable = context.showsPlacement || source === 'simulated';
   const isIn = (...kinds: Context['mode'][]): boolean => kinds.includes(mode);
   const isGuided = isIn('guide', 'lesson') && (context.guideWaits || !isFreePlay);
   // Traffic that was carried into a comparison must be stopped before the runs can conclude.
@@ -36,7 +39,7 @@ export function capabilitiesOf(context: Context) {
     editSteps: source === 'simulated' && !isIn('comparison', 'lesson', 'exercise') && !isAsking,
     editStart: start !== 'unsupported' && !isIn('comparison', 'exercise') && !embedded && !presenting,
     traffic: allowsTraffic && isCore && traffic !== 'unsupported' && start !== 'editing',
-    remark: source === 'simulated' && isIn('free', 'guide'),
+    remark: isStorable && (context.showsPlacement || isIn('free', 'guide', 'comparison')),
     resumePlay, // Play goes on after the user has acted.
     playLive: resumePlay && isCore && role !== 'reader', // Play slows time down instead of stopping it.
     playByRound: mode !== 'comparison' && !isAttached,
@@ -47,6 +50,6 @@ export function capabilitiesOf(context: Context) {
     suggestRule: !isIn('lesson', 'exercise') && isFreePlay, // A conclusion offers to switch a rule off.
     replaceScreen: source !== 'live', // Open a file or present.
     browse: source !== 'live' && !embedded, // Go to the site's pages and the editor.
-    store: source === 'simulated' && !embedded,
+    store: isStorable && !embedded,
   };
 }

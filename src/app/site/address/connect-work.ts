@@ -20,6 +20,7 @@ export function connectWork(lab: Lab, plugins: readonly PluginSource[]): void {
       const isMissing = /^&(?!open=)/.test(parameters) && controller.linkParameters === '';
       if (isMissing) await (await loadReturn()).resumeMode(lab, plugins, parameters);
     },
+    openPlacementPage: () => lab.store.getState().page?.type === 'placement' || lab.openDialog({ type: 'placement' }),
     async openSecondRun() {
       const { addSecondLab, pairLabs } = await import('#app/play/compare/start.ts');
       pairLabs(lab, addSecondLab(lab));

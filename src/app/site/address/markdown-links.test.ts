@@ -11,7 +11,7 @@ import { findUnreadParts } from '#app/share/link-parts.ts';
 import { repairLink } from '#app/share/link-repair.ts';
 import { decodeLoadTest, encodeLoadTest } from '#app/tool-pages/load/load-link.ts';
 import { EXAMPLES } from '#app/tool-pages/placement/examples.ts';
-import { decodePlan, encodePlan } from '#app/tool-pages/placement/plan-link.ts';
+import { decodePlan, encodePlan } from '#app/share/placement-link.ts';
 import { addressInManual } from '#model/manual.ts';
 import { traceUntil } from '#model/trace.ts';
 import { plugins } from '#protocols/index.ts';

@@ -16,7 +16,7 @@ export function findRecord({ screen: { work } }: Lab, id: string, spare?: unknow
   if (known !== undefined) return known;
   try {
     const record = unpackRecord(storedRecords.get(id) ?? String(spare));
-    return entryOnScreen(record).runs.length > 0 ? record : null;
+    return entryOnScreen(record) === undefined ? null : record;
   } catch {
     return null;
   }
@@ -32,7 +32,7 @@ export async function returnToEntry(
   const { work } = lab.screen;
   if ([record, ...record.past, ...record.future].some(({ workspace }) => workspace.handout !== null))
     (await import('#app/play/remarks/open.ts')).attachHandouts(lab);
-  controllerOf(lab).enter();
+  if (findEntry(record.workspace, id)?.placement === undefined) controllerOf(lab).enter();
   const parameters = await lab.screen.showWork(() => visit(work, record, id));
   if (parameters === null) return false;
   if (restoresDrawers && parameters !== '') await showScreenOfLink(lab, new URLSearchParams(parameters), true);
@@ -74,7 +74,7 @@ export async function returnToSubject(lab: Lab, name: string): Promise<boolean> 
 
 function isRunOfSubject(lab: Lab, record: WorkRecord, { entry: id, positions }: Viewpoint, name: string): boolean {
   const entry = findEntry(record.workspace, id);
-  if (entry === undefined || recordingOf(entry).trace.scenario.protocol !== name) return false;
+  if (!entry?.runs.length || recordingOf(entry).trace.scenario.protocol !== name) return false;
   const { runId, length } = positions[0]!;
   const scripts = entry.runs[0]!.branches.map(({ recording }) => recording.trace.script);
   const hasBegun = length > 0 || record.past.length + record.future.length > 0;

@@ -12,7 +12,7 @@ export async function chooseTemplate(fragment: string): Promise<TemplateKind | n
   if (handout !== null && 'problem' in handout) return null;
   const opening = [
     ...runs.map((run) => decodeLink([], `#s=${run}`)),
-    ...(handout?.runs.map(({ open }) => open([])) ?? []),
+    ...(handout?.runs.flatMap((run) => ('open' in run ? [run.open([]), run.second?.open([]) ?? []].flat() : [])) ?? []),
   ];
   const errors = (await Promise.all(opening)).map(({ loadError }) => loadError);
   if (errors.some((error) => error?.kind === 'too-large')) return null;

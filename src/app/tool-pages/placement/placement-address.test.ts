@@ -3,7 +3,7 @@ import { EXERCISE_PLAN, OPENING_PLAN } from './examples.ts';
 import { enterKeys, keepOwnKeys, latestOwnKeys, ownKeysIn, showOwnKeys } from './own-keys.ts';
 import { followPlacement, placementLink } from './placement-address.ts';
 import { followKey, openPlan, placement } from './placement-store.ts';
-import { decodePlan, type LinkedPlan } from './plan-link.ts';
+import { decodePlan, type LinkedPlan } from '#app/share/placement-link.ts';
 
 const PATIENCE = { timeout: 20_000 };
 

@@ -12,8 +12,9 @@ import type { LoadError } from '#app/share/strings/load-error.ts';
 import { PLACEMENT_ADDRESS } from './example-address.ts';
 import { EXAMPLES, OPENING_PLAN, planForScheme } from './examples.ts';
 import { latestOwnKeys, ownKeysIn } from './own-keys.ts';
-import { decodePlan, encodePlan, type LinkedPlan } from './plan-link.ts';
+import { decodePlan, encodePlan, type LinkedPlan } from '#app/share/placement-link.ts';
 import { applyChanges, currentDraft, openPlan, placement, type OwnKeys } from './placement-store.ts';
+import type { PlacementWork } from './placement-work.ts';
 import { enterExercise } from './typed-exercise.ts';
 
 /** Saved links have no slash. */
@@ -50,35 +51,44 @@ function openEntry({ plan, at, follow }: LinkedPlan, needsOwnKeys: boolean, stat
   openPlan(plan, at, follow);
 }
 
-/** Keeps the URL up to date. Returns a function that stops it. */
-export function followPlacement(language: Language, drafts = new Drafts(true)): () => void {
+/** Keeps the URL and the user's work up to date. Returns a function that stops it. */
+export function followPlacement(language: Language, drafts = new Drafts(true), work?: PlacementWork): () => void {
   let written = '';
   let isStopped = false;
   const write = async (): Promise<void> => {
     const entry = await createEntry();
     if (isStopped || !OWN_ADDRESS.test(location.hash)) return;
     written = entry.hash;
-    updateAddress(drafts, entry.hash, entry.state);
+    updateAddress(drafts, entry.hash, { ...entry.state, ...work?.names });
   };
   const read = async (): Promise<void> => {
     const query = OWN_ADDRESS.exec(location.hash)?.[1];
-    if (location.hash === written || query === undefined) return;
+    if (location.hash === written) return;
+    // After the lesson, the user explores its plan.
+    if (query === undefined) return /[#&]lesson=/.test(location.hash) ? work?.open() : work?.begin();
     written = location.hash;
+    if (work !== undefined && (await work.resume())) return;
     const parameters = new URLSearchParams(query);
-    if (openExample(parameters)) return;
+    if (openExample(parameters)) return work?.open();
     const state = entryState() as EntryState;
     const linked = (await decodePlan(query)) ?? findUnknownExample(query);
-    if (linked === null) return;
-    if ('kind' in linked) placement.setState({ problem: explain(linked, language) });
-    else openEntry(linked, parameters.get('keys') === 'own', state);
+    if (linked !== null && !('kind' in linked)) {
+      openEntry(linked, parameters.get('keys') === 'own', state);
+      return work?.open();
+    }
+    await work?.begin();
+    if (linked !== null) placement.setState({ problem: explain(linked, language) });
   };
-  const onHash = (): void => void read();
+  const onHash = (): void => void (OWN_ADDRESS.test(location.hash) && read());
+  const isTyping = (): boolean => globalThis.document?.activeElement?.matches('textarea, input') === true;
+  const stopWork = work?.follow(isTyping, () => void write());
   const stop = placement.subscribe((state, before) => {
     if ((['plan', 'draft', 'at', 'follow'] as const).some((part) => state[part] !== before[part])) void write();
   });
   window.addEventListener('hashchange', onHash);
-  onHash();
+  void read();
   return () => {
+    stopWork?.();
     stop();
     isStopped = true;
     cancelUpdate();

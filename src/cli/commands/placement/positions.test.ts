@@ -3,7 +3,7 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { EXERCISE_PLAN } from '#app/tool-pages/placement/examples.ts';
 import { applyChanges, openPlan, placement } from '#app/tool-pages/placement/placement-store.ts';
-import { decodePlan, encodePlan, type LinkedPlan } from '#app/tool-pages/placement/plan-link.ts';
+import { decodePlan, encodePlan, type LinkedPlan } from '#app/share/placement-link.ts';
 import { addTypedServers, enterExercise } from '#app/tool-pages/placement/typed-exercise.ts';
 import type { MoveDocument } from '#cli/documents.ts';
 import { placeKeys } from '#library/place.ts';

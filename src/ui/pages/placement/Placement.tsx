@@ -6,6 +6,10 @@ import { useEffect } from 'react';
 import { useStore } from 'zustand';
 import { placementLesson, placementLessonLink } from '#app/learn/course/placement-status.ts';
 import { placementLink, followPlacement } from '#app/tool-pages/placement/placement-address.ts';
+import type { Lab } from '#app/lab.ts';
+import { runOnScreen } from '#app/play/handout.ts';
+import { linkTo } from '#app/site/address/address.ts';
+import { placementWorkOf } from '#app/tool-pages/placement/placement-work.ts';
 import { draftsOf } from '#app/screen/drafts.ts';
 import { placement, startPlacementStats } from '#app/tool-pages/placement/placement-store.ts';
 import { lazyPart, LazyPart } from '#ui/shared/loading/lazy.tsx';
@@ -18,16 +22,25 @@ import { Workbench } from './Workbench.tsx';
 const PlacementLesson = lazyPart(async () => (await import('#ui/pages/lesson/PlacementLesson.tsx')).PlacementLesson);
 const PlacementFigure = lazyPart(async () => (await import('#ui/pages/lesson/PlacementFigure.tsx')).PlacementFigure);
 
+/** A placement that is part of a handout is sent with the whole handout. */
+async function linkToPlacement(lab: Lab): Promise<string> {
+  return runOnScreen(lab) === null ? placementLink() : `#${(await linkTo(lab)).fragment}`;
+}
+
 export function Placement({ title }: PageProps) {
   const strings = useStrings(placementViewStrings);
   const language = useLabState((state) => state.language);
-  const lesson = useStore(placementLesson);
-  // The lesson's link holds the answer, so a student can hand it in.
-  usePageLink(() => (lesson === null ? placementLink() : `#${placementLessonLink(lesson)}`));
   const lab = useLab();
+  const lesson = useStore(placementLesson);
+  const isLesson = lesson !== null;
+  // The lesson's link holds the answer, so a student can hand it in.
+  usePageLink(() => (lesson === null ? linkToPlacement(lab) : `#${placementLessonLink(lesson)}`));
   useEffect(() => draftsOf(lab).follow('placement', placement, ['ownKeys']), [lab]);
   useEffect(() => startPlacementStats(), []);
-  useEffect(() => followPlacement(language, draftsOf(lab)), [lab, language]);
+  useEffect(
+    () => followPlacement(language, draftsOf(lab), isLesson ? undefined : placementWorkOf(lab)),
+    [lab, language, isLesson],
+  );
   // The lesson ends when the page closes.
   useEffect(() => () => placementLesson.setState(null, true), []);
   if (lesson === null) return <Workbench title={title} />;

@@ -37,6 +37,7 @@ import { Shares } from './Shares.tsx';
 import { Stage } from './Stage.tsx';
 import { StartOverForm } from './StartOverForm.tsx';
 import { placementViewStrings } from './strings/en.ts';
+import { useWorkActions } from './use-work-actions.ts';
 
 export function Workbench({ title }: { readonly title: string }) {
   const [refused, setRefused] = useState<readonly Refused[]>([]);
@@ -103,7 +104,10 @@ function Parts({ title, refusal }: { readonly title: string; readonly refusal: s
           {strings.members.add}
         </button>
       }
-      actions={useActions().map((action) => (isRefused ? { ...action, disabled: true } : action))}
+      actions={[
+        ...useActions().map((action) => (isRefused ? { ...action, disabled: true } : action)),
+        ...useWorkActions(),
+      ]}
       drawers={[
         { id: 'follow', label: strings.follow.title, icon: Search, content: <KeyLookup results={results} /> },
         {

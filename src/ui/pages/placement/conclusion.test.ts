@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { EXAMPLES, findExample, type ExampleId } from '#app/tool-pages/placement/examples.ts';
-import { decodePlan, encodePlan, type LinkedPlan } from '#app/tool-pages/placement/plan-link.ts';
+import { decodePlan, encodePlan, type LinkedPlan } from '#app/share/placement-link.ts';
 import { newMembers, type Change, type Plan } from '#placement/lab/plan.ts';
 import { StatsCalculator } from '#placement/lab/stats.ts';
 import { member } from '#placement/placement.ts';

@@ -1,7 +1,9 @@
 /** Shows the open page in place of the run, and loads its code on first use. */
 import { X } from 'lucide-react';
 import { useEffect } from 'react';
+import { useStore } from 'zustand';
 import type { Lab } from '#app/lab.ts';
+import { handoutOf } from '#app/play/handout.ts';
 import type { Page } from '#app/state.ts';
 import { NewTabButton, ProblemText } from '#ui/root/notices/ProblemText.tsx';
 import { routes } from '#ui/root/routes.ts';
@@ -39,17 +41,20 @@ function escape(lab: Lab, target: HTMLElement | null): void {
   else if (hasRun || dialog !== page) lab.openDialog(null);
 }
 
+const PlacementBand = lazyPart(async () => (await import('#ui/root/remarks/PlacementBand.tsx')).PlacementBand);
 const pages = routes.map((route) => ({ ...route, Content: lazyPart(route.load) }));
 
 export function OpenPage({ page: { type, path = '', query = '' } }: { readonly page: Page }) {
   const lab = useLab();
   const { Content, strings } = pages.find(({ name }) => name === type)!;
   const { title } = useStrings(strings);
+  const hasRemarks = useStore(handoutOf(lab), (handout) => handout !== null);
   useEffect(() => pauseRun(lab), [lab]);
   useEffect(() => bindPageKeys(lab), [lab]);
   return (
     <div className={styles.page}>
       <Notice />
+      <LazyPart>{type === 'placement' && hasRemarks && <PlacementBand />}</LazyPart>
       <LazyPart key={`${type}/${path}`} fallback={<Loading />}>
         <Content title={title} path={path} query={query} />
       </LazyPart>

@@ -6,7 +6,7 @@ import { coreSubjectStrings } from '#app/site/subjects/strings/core.ts';
 import { plugins } from '#ui/shared/loading/plugins.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { useLab, useStrings } from '#ui/shared/use-lab.ts';
-import { fieldWantsFocus } from './add-remark.ts';
+import { fieldWantsFocus } from '#ui/shared/add-remark.ts';
 import styles from './list.module.css';
 
 export function AddRun() {

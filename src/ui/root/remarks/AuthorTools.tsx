@@ -9,7 +9,7 @@ import { useControl } from '#ui/run/use-controller.ts';
 import { SaveWebPage } from '#ui/shared/copy/SaveWebPage.tsx';
 import controls from '#ui/shared/theme/controls.module.css';
 import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
-import { fieldWantsFocus } from './add-remark.ts';
+import { fieldWantsFocus } from '#ui/shared/add-remark.ts';
 import styles from './band.module.css';
 import { useEarlierDrafts } from './use-earlier-drafts.ts';
 import { useHandoutLink } from './use-handout-link.ts';
@@ -45,7 +45,9 @@ export function AuthorLinks({ handout }: Props) {
 export function OtherRun({ handout: { runs, index } }: Props) {
   const lab = useLab();
   const { band } = useStrings(remarkStrings);
-  const isSameSubject = useLabState(({ plugin }) => plugin.protocol.name === runs[index]!.plugin.protocol.name);
+  const isSameSubject = useLabState(
+    ({ plugin, page }) => !page && plugin.protocol.name === runs[index]!.plugin?.protocol.name,
+  );
   const take = (change: typeof addRun) => (): void => {
     change(lab);
     fieldWantsFocus.setState(true, true);

@@ -1,7 +1,7 @@
 /** The author's field. Every keystroke is kept, so there is nothing to save and nothing to cancel. */
 import { useEffect, useRef, type KeyboardEvent } from 'react';
 import { useStore } from 'zustand';
-import type { HandoutRun } from '#app/play/handout.ts';
+import type { HandoutEntry } from '#app/play/handout.ts';
 import { canWriteHere, confirmRemark, writeHere } from '#app/play/remarks/author.ts';
 import { remarkOnScreen, remarksOnScreen } from '#app/play/remarks/on-screen.ts';
 import { remarkStrings } from '#app/play/remarks/strings/en.ts';
@@ -10,7 +10,7 @@ import { displayWidth } from '#base/display-width.ts';
 import { useControl, useController } from '#ui/run/use-controller.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { useStrings } from '#ui/shared/use-lab.ts';
-import { fieldWantsFocus } from './add-remark.ts';
+import { fieldWantsFocus } from '#ui/shared/add-remark.ts';
 import styles from './band.module.css';
 
 /** The number of lines that the band shows on a phone. */
@@ -21,14 +21,15 @@ export function isLong(text: string): boolean {
   return displayWidth(text) > REMARK_LIMITS.text || text.split('\n').length > MAX_LINES;
 }
 
-export function RemarkField({ run }: { readonly run: HandoutRun }) {
+export function RemarkField({ run }: { readonly run: HandoutEntry }) {
   const controller = useController();
   const { lab } = controller;
   const { band, check } = useStrings(remarkStrings);
   const text = useControl(() => remarkOnScreen(lab));
   const canWrite = useControl(() => canWriteHere(lab));
   const toCheck = useControl(() => remarksOnScreen(lab).filter(({ needsCheck }) => needsCheck));
-  const invitation = useControl(({ showsConclusion }) => (showsConclusion ? band.lastPlaceholder : band.placeholder));
+  const isLast = useControl(({ showsConclusion }) => showsConclusion);
+  const invitation = run.placement ? band.placementPlaceholder : isLast ? band.lastPlaceholder : band.placeholder;
   const field = useRef<HTMLTextAreaElement>(null);
   const wantsFocus = useStore(fieldWantsFocus);
   useEffect(() => (wantsFocus ? focusAfterPopups(field.current!) : undefined), [wantsFocus]);
@@ -95,8 +96,9 @@ function keepFocusWhileStepping(field: HTMLElement): () => void {
 }
 
 /** Enter and Escape go to Next round, and Shift+Enter starts a new line. */
-function leaveOnEnter(event: KeyboardEvent): void {
+function leaveOnEnter(event: KeyboardEvent<HTMLElement>): void {
   if (event.key !== 'Escape' && (event.key !== 'Enter' || event.shiftKey)) return;
   event.preventDefault();
+  event.currentTarget.blur();
   document.querySelector<HTMLElement>('[data-next]')?.focus();
 }

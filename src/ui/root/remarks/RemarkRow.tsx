@@ -1,6 +1,6 @@
 /** One remark of the list. A reader sees only those that have no moment. */
 import { Trash2 } from 'lucide-react';
-import { runOnScreen, type HandoutRun, type Place, type Remark } from '#app/play/handout.ts';
+import { runOnScreen, type HandoutEntry, type Place, type Remark } from '#app/play/handout.ts';
 import { confirmRemark, moveRemarkHere, removeRemark } from '#app/play/remarks/author.ts';
 import { remarkOnScreen } from '#app/play/remarks/on-screen.ts';
 import { remarkStrings } from '#app/play/remarks/strings/en.ts';
@@ -14,7 +14,7 @@ import styles from './list.module.css';
 export type Edit = (change: () => void, isRemoval?: boolean) => void;
 
 interface Props {
-  readonly run: HandoutRun;
+  readonly run: HandoutEntry;
   readonly remark: Remark;
   /** Null while the run is loading. */
   readonly labelOf: ((place: Place) => string) | null;

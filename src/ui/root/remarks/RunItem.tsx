@@ -1,7 +1,7 @@
 /** One run of the list, with its remarks. */
 import { ArrowUp, Copy, Trash2 } from 'lucide-react';
 import { useEffect, useState } from 'react';
-import { runOnScreen, type Handout, type HandoutRun, type Place } from '#app/play/handout.ts';
+import { runOnScreen, type Handout, type HandoutEntry, type Place } from '#app/play/handout.ts';
 import { canAddRun, duplicateRun, moveRunUp, removeRun } from '#app/play/remarks/author.ts';
 import { loadLabels } from '#app/play/remarks/labels.ts';
 import { goToRun } from '#app/play/remarks/reader.ts';
@@ -11,7 +11,7 @@ import { useControl } from '#ui/run/use-controller.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { IconButton } from '#ui/shared/theme/IconButton.tsx';
 import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
-import { addRemark } from './add-remark.ts';
+import { addRemark } from '#ui/shared/add-remark.ts';
 import styles from './list.module.css';
 import { RemarkRow, type Edit } from './RemarkRow.tsx';
 import { useRunName } from './use-run-name.ts';
@@ -77,7 +77,7 @@ export function RunItem({ handout, index, edit }: Props) {
 }
 
 /** Replays the run if it has not been on screen, so that its remarks get their places. */
-function useLabels(run: HandoutRun): ((place: Place) => string) | null {
+function useLabels(run: HandoutEntry): ((place: Place) => string) | null {
   const lab = useLab();
   const language = useLabState((state) => state.language);
   const [labels, setLabels] = useState<{ readonly of: (place: Place) => string } | null>(null);

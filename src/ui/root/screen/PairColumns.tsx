@@ -3,6 +3,9 @@ import { useEffect, useLayoutEffect, useRef } from 'react';
 import { useStore } from 'zustand';
 import { LETTERS, SIDES, type Side } from '#app/play/compare/pair.ts';
 import { systemNames } from '#app/play/compare/titles.ts';
+import { handoutOf } from '#app/play/handout.ts';
+import { RemarkBand } from '#ui/root/remarks/lazy-band.ts';
+import { LazyPart } from '#ui/shared/loading/lazy.tsx';
 import { WatchFromStart } from '#ui/root/narration/Links.tsx';
 import { PairNarration } from '#ui/root/narration/PairNarration.tsx';
 import compare from '#ui/run/compare/compare.module.css';
@@ -18,7 +21,9 @@ import { Pane } from './Pane.tsx';
 import styles from './screen.module.css';
 
 export function PairColumns({ comparison }: ComparisonProps) {
-  const { drawers } = useLab().screen;
+  const lab = useLab();
+  const { drawers } = lab.screen;
+  const hasRemarks = useStore(handoutOf(lab), (handout) => handout !== null);
   const isPhone = useMedia('(width < 700px)');
   const isSmall = useSmallWindow();
   const presenting = useLabState((state) => state.presenting);
@@ -32,14 +37,17 @@ export function PairColumns({ comparison }: ComparisonProps) {
       </Pane>
     </RunFrame>
   ));
+  const remarks = <LazyPart>{hasRemarks && <RemarkBand />}</LazyPart>;
   const narration = <PairNarration comparison={comparison} />;
   return (
     <>
       <div data-result>
         <ComparisonBar comparison={comparison}>{!isPhone && !presenting && <WatchFromStart />}</ComparisonBar>
       </div>
+      {isSmall && remarks}
       {isSmall && narration}
       {isPhone ? <Pages comparison={comparison}>{runs}</Pages> : <div className={styles.pair}>{runs}</div>}
+      {!isSmall && remarks}
       {!isSmall && <Pane>{narration}</Pane>}
     </>
   );

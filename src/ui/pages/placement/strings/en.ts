@@ -201,6 +201,7 @@ const en = {
     load: (keys: number, requests: number) =>
       `${groupedQuantity(keys, 'key')} stored, ${groupedQuantity(requests, 'request')} served`,
   },
+  work: { undo: 'Undo', redo: 'Redo', addRemark: 'Add a remark' },
   history: {
     title: 'Changes',
     beginning: (count: number) => `Start with ${groupedQuantity(count, 'server')}`,

@@ -21,6 +21,7 @@ const en = {
   save: 'Save as a web page',
   saving: 'Saving…',
   tooLarge: 'This run is too large for a web page. Save it as a file instead.',
+  hasPlacement: 'A saved web page cannot show a key placement. Send the link or a file instead.',
   noTemplate:
     'The copy of the lab that goes into the web page could not be downloaded. Check your connection and try again, or save the run as a file.',
   /** A plain file cannot be graded, so these do not suggest one. */

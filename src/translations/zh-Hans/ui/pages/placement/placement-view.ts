@@ -236,6 +236,7 @@ export const table = translate<typeof placementViewStrings>('placementView', {
     remove: '移除',
     load: (keys, requests) => `存储 ${formatNumber(keys)} 个键，处理 ${formatNumber(requests)} 个请求`,
   },
+  work: { undo: '撤销', redo: '重做', addRemark: '添加批注' },
   history: {
     title: '变更',
     beginning: (count) => `从 ${formatNumber(count)} 个节点开始`,

@@ -21,6 +21,7 @@ export const table = translate<typeof copyStrings>('copy', {
   save: '保存为网页',
   saving: '正在保存…',
   tooLarge: '此运行太大，无法保存为网页。请改为保存为文件。',
+  hasPlacement: '保存的网页无法显示数据分布。请改为发送链接或文件。',
   noTemplate: '无法下载网页所需的实验室副本。请检查网络连接后重试，或把运行保存为文件。',
   handIn: {
     tooLarge: '本次运行太大，无法保存为网页。请重新开始，用更少的操作完成任务。',

@@ -6,7 +6,7 @@ import { completeSettings } from '#placement/build.ts';
 import { newMembers, type Plan } from '#placement/lab/plan.ts';
 import { StatsCalculator } from '#placement/lab/stats.ts';
 import { schemeNamed } from '#placement/schemes/schemes.ts';
-import { decodePlan, encodePlan } from './plan-link.ts';
+import { decodePlan, encodePlan } from '#app/share/placement-link.ts';
 import { EXAMPLES, EXERCISE_PLAN } from './examples.ts';
 
 const whole = (plan: Plan): Plan => ({

@@ -9,11 +9,11 @@ import { PLAN_LIMITS, type Plan } from '#placement/lab/plan.ts';
 import { completeSettings } from '#placement/build.ts';
 import { MAX_RING_SIZE } from '#placement/read-positions.ts';
 import { schemeNamed } from '#placement/schemes/schemes.ts';
-import { fromBase64url, toBase64url } from '#app/share/base64url.ts';
-import { parseChecked, plain } from '#app/share/checked.ts';
-import { deflated, inflated } from '#app/share/deflate.ts';
-import type { LoadError } from '#app/share/strings/load-error.ts';
-import { detailed } from '#app/share/strings/strings.ts';
+import { fromBase64url, toBase64url } from './base64url.ts';
+import { parseChecked, plain } from './checked.ts';
+import { deflated, inflated } from './deflate.ts';
+import type { LoadError } from './strings/load-error.ts';
+import { detailed } from './strings/strings.ts';
 import { encodeLinkText } from '#base/link-text.ts';
 
 export interface LinkedPlan {
@@ -92,13 +92,17 @@ const ConsistentPlan = v.pipe(
   }, 'the positions do not match the keys or the scheme'),
 );
 
-/** Returns the part of the URL after `#placement?`. */
-export async function encodePlan({ plan, at, follow }: LinkedPlan): Promise<string> {
+export function completePlan(plan: Plan): Plan {
   const panes = plan.panes.map((pane) => ({
     ...pane!,
     settings: completeSettings(schemeNamed(pane!.scheme)!, pane!.settings),
   }));
-  const packed = toBase64url(deflated(JSON.stringify({ ...plan, panes })));
+  return { ...plan, panes: panes as unknown as Plan['panes'] };
+}
+
+/** Returns the part of the URL after `#placement?`. */
+export async function encodePlan({ plan, at, follow }: LinkedPlan): Promise<string> {
+  const packed = toBase64url(deflated(JSON.stringify(completePlan(plan))));
   // The key is not last, because punctuation after the link would become part of it.
   return `p=1.${packed}${follow === null ? '' : `&key=${encodeLinkText(follow)}`}&at=${at}`;
 }
@@ -116,18 +120,21 @@ export async function decodePlan(query: string): Promise<LinkedPlan | LoadError 
   const unpacked = bytes === null ? 'damaged' : await inflated(bytes, INFLATED);
   if (unpacked === 'too-large') return { kind: 'too-large', limit: INFLATED };
   if (unpacked === 'damaged') return { kind: 'damaged', detail: detailed((strings) => strings.garbled) };
-  return parseChecked(ConsistentPlan, unpacked.text, (read): LinkedPlan => {
+  const plan = parsePlan(unpacked.text);
+  if ('kind' in plan) return plan;
+  const at = Number(parameters.get('at') ?? NaN);
+  return {
+    plan,
+    at: Number.isInteger(at) && at >= 0 ? Math.min(at, plan.changes.length) : plan.changes.length,
+    follow: parameters.get('key'),
+  };
+}
+
+export function parsePlan(json: string): Plan | LoadError {
+  return parseChecked(ConsistentPlan, json, (read): Plan => {
     const plan = read as Plan;
-    const settled = plan.panes.map((pane) => ({
-      ...pane!,
-      settings: allowedSettings(pane!.scheme, pane!.settings),
-    })) as unknown as Plan['panes'];
-    const at = Number(parameters.get('at') ?? NaN);
-    return {
-      plan: { ...plan, panes: settled },
-      at: Number.isInteger(at) && at >= 0 ? Math.min(at, plan.changes.length) : plan.changes.length,
-      follow: parameters.get('key'),
-    };
+    const panes = plan.panes.map((pane) => ({ ...pane!, settings: allowedSettings(pane!.scheme, pane!.settings) }));
+    return { ...plan, panes: panes as unknown as Plan['panes'] };
   });
 }
 
