@@ -29,7 +29,7 @@ test('Servers per group shows the value in use, and adds servers', async ({ lab,
   await expect(replicas).toHaveValue('1');
   await replicas.fill('2');
   await replicas.press('Enter');
-  await expect(page.locator(lab.node('n7'))).toBeVisible();
+  await expect(lab.node('n7')).toBeVisible();
   await expect(replicas).toHaveValue('2');
 });
 

@@ -5,7 +5,7 @@ import { startWriting, writeHere } from '#app/play/remarks/author.ts';
 import { placingOf } from '#app/play/remarks/placing.ts';
 import { controllerOf } from '#app/play/stepping/controller.ts';
 import { NEWEST_FORMAT } from '#app/share/format.ts';
-import { openFileText } from '#app/site/address/address.ts';
+import { openFileText } from '#app/site/address/open-file.ts';
 import { assert } from '#base/assert.ts';
 import { plugins } from '#protocols/index.ts';
 import { readView } from '#testing/walk/view.ts';

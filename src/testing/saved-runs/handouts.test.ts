@@ -5,7 +5,8 @@ import { goToRun } from '#app/play/remarks/reader.ts';
 import { handoutOf } from '#app/play/handout.ts';
 import type { SavedRemark } from '#app/share/remark-lines.ts';
 import { signature } from '#app/share/signature.ts';
-import { openFileText, openFragment } from '#app/site/address/address.ts';
+import { openFragment } from '#app/site/address/address.ts';
+import { openFileText } from '#app/site/address/open-file.ts';
 import { labInFakePage, SOURCES } from './page.ts';
 import { textOf } from './saved.ts';
 

@@ -1,6 +1,7 @@
 /** Code that a release stored in the browser, in a link or in a file still opens in the editor and runs. */
 import { afterEach, beforeEach, expect, vi } from 'vitest';
-import { openFileText, openFragment } from '#app/site/address/address.ts';
+import { openFragment } from '#app/site/address/address.ts';
+import { openFileText } from '#app/site/address/open-file.ts';
 import { editorOf } from '#app/own/editor/editor.ts';
 import { savedFiles } from '#app/own/editor/saved-files.ts';
 import { ownCode } from '#model/own-name.ts';

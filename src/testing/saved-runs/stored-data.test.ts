@@ -1,6 +1,7 @@
 /** Links, files, exported progress and browser storage that a release wrote still open with their whole content. */
 import { expect, onTestFinished, test } from 'vitest';
-import { linkTo, openFileText, openFragment } from '#app/site/address/address.ts';
+import { linkTo, openFragment } from '#app/site/address/address.ts';
+import { openFileText } from '#app/site/address/open-file.ts';
 import { progressOf } from '#app/learn/course/progress.ts';
 import { handoutOf } from '#app/play/handout.ts';
 import { listDrafts, type Draft } from '#app/play/remarks/drafts.ts';

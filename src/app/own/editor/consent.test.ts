@@ -3,7 +3,8 @@
  * @module-tag slow
  */
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { linkTo, openFileText, openFragment, sharedRun } from '#app/site/address/address.ts';
+import { linkTo, openFragment, sharedRun } from '#app/site/address/address.ts';
+import { openFileText } from '#app/site/address/open-file.ts';
 import { comparisonOf } from '#app/play/compare/comparison-status.ts';
 import { forProtocol } from '#app/play/compare/other-protocol.ts';
 import { compareWith } from '#app/play/compare/start.ts';

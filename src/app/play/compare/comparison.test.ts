@@ -1,5 +1,6 @@
 import { afterEach, expect, test, vi } from 'vitest';
-import { linkTo, openFileText, openFragment } from '#app/site/address/address.ts';
+import { linkTo, openFragment } from '#app/site/address/address.ts';
+import { openFileText } from '#app/site/address/open-file.ts';
 import type { Lab } from '#app/lab.ts';
 import { VIOLATIONS } from '#app/tool-pages/rule-lab/violations.ts';
 import { momentOf } from '#app/state.ts';

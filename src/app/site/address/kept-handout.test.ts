@@ -21,7 +21,8 @@ import { openFakeTab, type FakeTab } from '#testing/app/fake-tab.ts';
 import { TWO_RUNS } from '#testing/app/handouts.ts';
 import { remarksOf, settledHandout, stepTo, writeRemarks } from '#testing/app/remarks.ts';
 import { readView } from '#testing/walk/view.ts';
-import { linkTo, openFileText } from './address.ts';
+import { linkTo } from './address.ts';
+import { openFileText } from './open-file.ts';
 import { openSubject } from './open-subject.ts';
 
 const linesOf = async (lab: Lab) => (await remarksOf(lab)).map(printRemark);

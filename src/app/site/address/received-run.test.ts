@@ -11,7 +11,8 @@ import { stubFrames } from '#testing/app/frames.ts';
 import { settled } from '#testing/app/idle-lab.ts';
 import { CORE_SUBJECTS } from '#testing/walk/actions.ts';
 import { openLab, openLinkOf } from '#testing/walk/walker.ts';
-import { openFileText, sharedRun } from './address.ts';
+import { sharedRun } from './address.ts';
+import { openFileText } from './open-file.ts';
 import { canWatchFromStart, watchFromStart } from './received-run.ts';
 import { startAgain } from './start-again.ts';
 

@@ -13,7 +13,8 @@ import { handoutFrom, outlineOf, TWO_RUNS } from '#testing/app/handouts.ts';
 import { linkTo as linkToRaft } from '#testing/app/run-links.ts';
 import { labInFakePage, SOURCES } from '#testing/saved-runs/page.ts';
 import { textOf } from '#testing/saved-runs/saved.ts';
-import { linkTo, linkToScreen, openFileText, openFragment } from './address.ts';
+import { linkTo, linkToScreen, openFragment } from './address.ts';
+import { openFileText } from './open-file.ts';
 import { openRemarksOfPlan } from './remarks-link.ts';
 
 const LONG_NOTE = `${'A long paragraph. '.repeat(2_000)}\nThe end.`;

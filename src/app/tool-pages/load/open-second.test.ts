@@ -1,6 +1,7 @@
 /** @module-tag slow */
 import { expect, test, vi } from 'vitest';
-import { linkTo, openFileText, openFragment, sharedRun } from '#app/site/address/address.ts';
+import { linkTo, openFragment, sharedRun } from '#app/site/address/address.ts';
+import { openFileText } from '#app/site/address/open-file.ts';
 import { exportNames, exportRun } from '#app/site/exports/export-run.ts';
 import { Lab } from '#app/lab.ts';
 import { inWholeRun } from '#app/share/origin.ts';
