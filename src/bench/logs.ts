@@ -1,14 +1,13 @@
 /** How the cost of reading a log or trace grows when the input is ten times as large. */
-import { setTimeout as sleep } from 'node:timers/promises';
 import { fileKindOf } from '#app/site/files/files.ts';
 import { readTrace } from '#checks/traces/read.ts';
 import type { TraceFile } from '#checks/traces/trace-file.ts';
 import { figure, medianOf, type Figure } from './figures.ts';
+import { heapBytes } from './heap.ts';
 
 /** Ten times the input may cost this many times as much. */
 const MAX_RATIO = 15;
 const ROUNDS = 3;
-const COMPILER_WAIT_MS = 300;
 
 interface Case {
   readonly name: string;
@@ -106,14 +105,4 @@ async function measure(create: () => readonly TraceFile[]): Promise<Cost> {
   const bytes = (await heapBytes()) - before;
   if ('wrong' in reading || kinds.some((kind) => kind !== 'trace')) throw new Error(`${files[0]!.path} was not read`);
   return { microseconds: user + system, bytes };
-}
-
-async function heapBytes(): Promise<number> {
-  if (globalThis.gc === undefined) throw new Error('run the bench with --expose-gc');
-  // Until it finishes, V8's background compiler can keep the data of an earlier call alive.
-  await sleep(COMPILER_WAIT_MS);
-  // V8 keeps the subject of the last match alive.
-  /./.test('-');
-  globalThis.gc();
-  return process.memoryUsage().heapUsed;
 }

@@ -57,7 +57,8 @@ export const PARTS: readonly Part[] = [
   },
   {
     name: 'steps',
-    description: 'cost of editing a step, in replays of the same run, at 5,000 and 50,000 events',
+    description:
+      'cost of editing a step, in replays of the same run, at 5,000 and 50,000 events, and the heap after 100 edits',
     load: () => import('./steps.ts'),
   },
   {
