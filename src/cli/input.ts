@@ -12,6 +12,7 @@ import { splitRemarks, type PlanWithRemarks } from '#app/share/plan-remarks.ts';
 import { hasSeveralLinks } from '#app/share/several-links.ts';
 import type { Opened } from '#app/share/shared.ts';
 import { shareStrings } from '#app/share/strings/strings.ts';
+import { appStrings } from '#app/strings/en.ts';
 import { splitLines } from '#base/lines.ts';
 import { ownSource } from '#hosts/own/source.ts';
 import { badInputOf } from '#library/input.ts';
@@ -156,7 +157,7 @@ function isMessageWithLink(text: string): boolean {
 
 export function warnOfUnreadParts(context: Context, link: string, { shared: { trace } }: Whole): void {
   const parts = findUnreadParts(repairLink(link), { events: trace.length });
-  if (parts.length > 0) context.warn(shareStrings[LANGUAGE].unread.detail(parts));
+  if (parts.length > 0) context.warn(appStrings[LANGUAGE].problems.unreadParts.detail(parts));
 }
 
 /** Throws BadInput if there is a load error. `word` is the link or path that was opened. */

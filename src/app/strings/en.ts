@@ -75,6 +75,11 @@ const en = {
       stopped: 'a worker was terminated',
     } satisfies Record<Fallback['why'], string>,
     choice: (what: string) => `“${what}” is not possible right now`,
+    unreadParts: {
+      title: 'Part of the link could not be read',
+      detail: (parts: readonly string[]) =>
+        `The lab could not use ${parts.map((part) => `“${part}”`).join(', ')}, so this may not be what the sender saw. Check that the whole link was copied. If it comes from a newer version, reload the page or update the lab.`,
+    },
     noStop: 'There is no key event ahead.',
     noStopDetail: (events: number) =>
       `Nothing new happens in the next ${formatNumber(events)} events. Try sending a command, cutting a link or crashing a node.`,

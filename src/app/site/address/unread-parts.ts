@@ -1,6 +1,6 @@
 import type { Lab } from '#app/lab.ts';
 import { findUnreadParts } from '#app/share/link-parts.ts';
-import { shareStrings } from '#app/share/strings/strings.ts';
+import { appStrings } from '#app/strings/en.ts';
 
 /** Names the parts of a link that had no effect, unless a worse problem is already on screen. Call this after opening it. */
 export function reportUnreadParts(lab: Lab, fragment: string): void {
@@ -12,7 +12,7 @@ export function reportUnreadParts(lab: Lab, fragment: string): void {
   });
   if (problem !== null || parts.length === 0) return;
   lab.showProblem((language) => {
-    const { title, detail } = shareStrings[language].unread;
+    const { title, detail } = appStrings[language].problems.unreadParts;
     return { kind: 'link', title, detail: detail(parts) };
   });
 }

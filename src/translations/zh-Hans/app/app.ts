@@ -63,6 +63,11 @@ export const table = translate<typeof appStrings>('app', {
       stopped: '有 Worker 被终止',
     },
     choice: (what) => zh`现在无法执行“${what}”`,
+    unreadParts: {
+      title: '链接中有一部分无法读取',
+      detail: (parts) =>
+        `实验室无法使用${list(parts.map((part) => `“${part}”`))}，因此当前内容可能与发送者看到的不同。请检查链接是否复制完整。如果它来自较新的版本，可以刷新页面或升级实验室。`,
+    },
     noStop: '后面没有关键事件了。',
     noStopDetail: (events) =>
       zh`接下来的 ${formatNumber(events)} 个事件中没有新情况。可以试试发送命令、切断链路或让节点崩溃。`,
