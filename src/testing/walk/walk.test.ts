@@ -22,6 +22,7 @@ test.each([
   ['a link names a story whose rule a task has switched on', 'two-phase/late-vote-broken end task size:2 size:1 link'],
   ['Redo of a first remark ends the guide again', 'paxos/ballot-reuse remark undoRedo:2'],
   ['a comparison’s link names the story of an edited run', 'paxos/ballot-reuse editStep:47 compare:27 link'],
+  ['a reader’s reload at the start of a handout stays there', 'raft/new-leader remark receive:1 reload'],
 ])('%s', async (_, text) => {
   expect(await takeWalk(parseWalk(text))).toBeNull();
 });
