@@ -1,26 +1,19 @@
 /** What a walk does with the browser: links, reloads, its history, a second tab and storage that fails. */
 import { runOnScreen } from '#app/play/handout.ts';
-import { isWorthKeeping } from '#app/play/stepping/mode.ts';
+import { listDrafts } from '#app/play/remarks/drafts.ts';
+import { openDraft } from '#app/play/remarks/open.ts';
 import { linkTo } from '#app/site/address/address.ts';
 import { openSubject } from '#app/site/address/open-subject.ts';
 import { plugins } from '#protocols/index.ts';
 import type { FakeTab } from '#testing/app/fake-tab.ts';
 import { CORE_SUBJECTS } from './actions.ts';
-import { TabModel } from './model.ts';
+import { outlineIn, TabModel } from './model.ts';
 import { checkRecordings } from './recordings.ts';
 import { EVERYTHING, HANDOUT, RUNS, SCREEN, WORK, type Snapshot } from './snapshot.ts';
 import { pick, type Action, type Walker } from './walker.ts';
 
 /** Room for a history entry's ids, but not for a run. */
 const SMALL_STATE_LENGTH = 300;
-
-/** An introduction that the visitor has only watched starts again, or gives way to a story. */
-function isOnlyWatching({ state, controller }: Walker): boolean {
-  return !isWorthKeeping(
-    state.branches.map(({ script }) => script),
-    controller.activity,
-  );
-}
 
 function mayHaveFailed({ model, tab }: Walker): boolean {
   return model.hasFailedStorage || tab.browser.localStorage.quota === 0;
@@ -35,7 +28,7 @@ async function leaveTab(walker: Walker): Promise<Snapshot> {
 
 export async function reload(walker: Walker, before: Snapshot): Promise<void> {
   const { tab, model } = walker;
-  if (isOnlyWatching(walker)) return;
+  if (before.isOnlyWatching) return;
   const asks = await tab.asksBeforeLeaving();
   if (mayHaveFailed(walker) && asks) return walker.check('Storage', null);
   walker.check('Reload', asks ? 'the browser asks first, although nothing would be lost' : null);
@@ -88,8 +81,8 @@ export const BROWSING = {
     receiver.hasFailedStorage = isBlocked;
     await walker.moveTo(receiver);
   },
-  async duplicate(walker) {
-    if (isOnlyWatching(walker) || walker.model.hasFailedStorage) return;
+  async duplicate(walker, { isOnlyWatching }) {
+    if (isOnlyWatching || walker.model.hasFailedStorage) return;
     const before = await leaveTab(walker);
     await walker.moveTo(walker.model.copyFor(await walker.tab.duplicate()));
     await walker.expect('Reload', before, EVERYTHING);
@@ -109,16 +102,25 @@ export const BROWSING = {
       scenarios.filter(({ isStory }) => isStory),
       Math.floor(option / 5),
     )!;
-    if (isOnlyWatching(walker)) walker.model.workspaces.clear();
     await walker.tab.visit(`#/${subject}/${id}`);
     const after = await walker.look();
     if (after.undoable === 0) walker.model.begin(after);
   },
+  /** Opens one of the device's drafts, which the other tab may be editing. */
+  async draft(walker, _, option) {
+    const draft = pick(listDrafts(), option);
+    if (draft === undefined) return;
+    await openDraft(walker.lab, plugins, draft.id);
+    await walker.tab.wait();
+    walker.model.begin(await walker.look());
+    const outline = outlineIn(walker.model.workspace.latest.parts.remarks.join());
+    walker.check('Tabs', outline === outlineIn(draft.file) ? null : `the draft opens with ${outline}`);
+  },
   historyBack: (walker) => traverse(walker, 'back'),
   historyForward: (walker) => traverse(walker, 'forward'),
   /** Looks at a page, perhaps reloads there, and goes back. */
-  async page(walker, _, option) {
-    if (isOnlyWatching(walker) || mayHaveFailed(walker)) return;
+  async page(walker, { isOnlyWatching }, option) {
+    if (isOnlyWatching || mayHaveFailed(walker)) return;
     const before = await leaveTab(walker);
     await walker.tab.visit('#/learn');
     if (option % 2 === 1) await walker.tab.reload();
@@ -128,14 +130,14 @@ export const BROWSING = {
   /** Uses the header's tabs to go to another subject and back. */
   async tab(walker, before, option) {
     const { lab, controller, model } = walker;
-    if (isOnlyWatching(walker)) return;
+    if (before.isOnlyWatching) return;
     const other = pick(
       CORE_SUBJECTS.filter((name) => name !== before.subject),
       option,
     )!;
     await openSubject(lab, plugins, other);
     await controller.next();
-    for (const [entry, { latest }] of model.workspaces) if (latest.subject === other) model.workspaces.delete(entry);
+    model.forget(other);
     await openSubject(lab, plugins, before.subject);
     await walker.expect('Subject', before, SCREEN);
   },

@@ -83,10 +83,19 @@ export const EDITS = {
     else removeRun(walker.lab, option % length);
   },
   /** Starts a comparison with another rule or protocol, or else locks, unlocks or ends it. */
-  async compare({ lab, state: { branch } }, { isFreePlay }, option) {
+  async compare(walker, { isFreePlay, subject }, option) {
+    const { lab } = walker;
+    const { branch } = walker.state;
     const comparison = comparisonOf(lab).getState();
-    if (comparison !== null)
-      return option % 3 === 2 ? comparison.setLocked(option % 2 === 0) : comparison.keep(option % 3 === 0 ? 0 : 1);
+    if (comparison !== null) {
+      if (option % 3 === 2) return comparison.setLocked(option % 2 === 0);
+      await comparison.keep(option % 3 === 0 ? 0 : 1);
+      const after = await walker.look();
+      // Keeping the run of another protocol opens that subject, and leaves the first run in its own workspace.
+      if (after.subject === subject || after.undoable > 0) return;
+      walker.model.forget(subject);
+      return walker.model.begin(after);
+    }
     if (!isFreePlay) return;
     const { plugin, scenario } = branch;
     const core = await Promise.all(

@@ -48,8 +48,15 @@ export class TabModel {
     }
     workspace.latest = after;
     workspace.hadHandout ||= after.parts.handout.length > 0;
-    this.workspaces.set(this.tab.history.entry, workspace);
+    // The entry of an introduction that was only watched has no fragment, and holds no work.
+    const { entry } = this.tab.history;
+    if (entry.url.includes('#')) this.workspaces.set(entry, workspace);
     this.outlines.add(outlineIn(after.parts.remarks.join()));
+  }
+
+  /** The subject's workspaces may have changed out of sight. */
+  forget(subject: string): void {
+    for (const [entry, { latest }] of this.workspaces) if (latest.subject === subject) this.workspaces.delete(entry);
   }
 
   /** The model of a duplicate of this tab. */

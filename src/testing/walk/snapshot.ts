@@ -6,6 +6,7 @@ import { comparisonOf } from '#app/play/compare/comparison-status.ts';
 import { handoutOf, runOnScreen } from '#app/play/handout.ts';
 import { stepsOf } from '#app/play/repeat/step-list.ts';
 import { controllerOf } from '#app/play/stepping/controller.ts';
+import { isWorthKeeping } from '#app/play/stepping/mode.ts';
 import { canonical } from '#base/fingerprint.ts';
 import { completeSettings } from '#kernel/initial-world.ts';
 import { print, printPlan } from '#model/text.ts';
@@ -26,6 +27,8 @@ export interface Snapshot extends View {
   readonly subject: string;
   /** Set in the introduction, which lasts only as long as its player. After that, the user sees this instead. */
   readonly withoutIntroduction: View | null;
+  /** An introduction that the visitor has only watched starts again, or gives way to a story. */
+  readonly isOnlyWatching: boolean;
   readonly undoable: number;
   readonly redoable: number;
   readonly parts: Readonly<Record<Exclude<Part, 'view'>, readonly string[]>>;
@@ -90,7 +93,9 @@ export async function takeSnapshot(lab: Lab): Promise<Snapshot> {
     undo: [`${undoable} to undo`, `${redoable} to redo`],
   };
   const withoutIntroduction = await leaveIntroduction(lab, view);
-  return { ...view, withoutIntroduction, subject: branch.scenario.protocol, undoable, redoable, parts };
+  const scripts = branches.map(({ script }) => script);
+  const isOnlyWatching = !isWorthKeeping(scripts, controllerOf(lab).activity);
+  return { ...view, withoutIntroduction, isOnlyWatching, subject: branch.scenario.protocol, undoable, redoable, parts };
 }
 
 /** Describes the first difference in these parts, or returns null. */

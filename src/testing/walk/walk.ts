@@ -106,7 +106,8 @@ export async function takeWalk({ start, steps }: Walk, counts: Counts = new Map(
 
 async function takeStep(walker: Walker, [action, option]: Step): Promise<void> {
   if (walker.lab.paired !== null && !IN_COMPARISON.has(action)) return;
-  const before = walker.model.workspace.latest;
+  const { workspace } = walker.model;
+  const before = workspace.latest;
   const isGuided = walker.controller.guide !== null;
   await walker.tab.movePointer();
   await ACTIONS[action](walker, before, option);
@@ -120,7 +121,7 @@ async function takeStep(walker: Walker, [action, option]: Step): Promise<void> {
   if (action === 'rule' || action === 'size' || action === 'restart')
     walker.check('Story', after.story === before.story ? null : 'it is forgotten');
   if (action in MOVES && !isGuided) walker.check('Moving', describeEdit(before, after));
-  if (action in CLICKS || action in EDITS) {
+  if ((action in CLICKS || action in EDITS) && walker.model.workspace === workspace) {
     const change = compareSnapshots(before, after, ['script', 'steps', 'remarks']);
     walker.check(
       'Undo',
