@@ -23,6 +23,7 @@ test.each([
   ['Redo of a first remark ends the guide again', 'paxos/ballot-reuse remark undoRedo:2'],
   ['a comparison’s link names the story of an edited run', 'paxos/ballot-reuse editStep:47 compare:27 link'],
   ['a reader’s reload at the start of a handout stays there', 'raft/new-leader remark receive:1 reload'],
+  ['Back returns from an opened draft to the work before it', 'paxos/ballot-reuse remark draft remark historyBack'],
 ])('%s', async (_, text) => {
   expect(await takeWalk(parseWalk(text))).toBeNull();
 });
