@@ -6,6 +6,7 @@ import { play } from '#kernel/replay.ts';
 import { clockSchedulerUntil } from '#kernel/schedule.ts';
 import { traceUntil } from '#model/trace.ts';
 import { ownFile } from '#testing/own-protocols/own-files.ts';
+import { liesText } from './view/lies.ts';
 
 /** n1 gives an order to three lieutenants. `lie` is what it does instead if it is Byzantine. */
 async function playOrders(lie: string, byzantine: readonly string[] = ['n1']) {
@@ -75,4 +76,11 @@ test.each([
   [`scenarios: { A: { plan: '', byzantine: ['n1'] } },`, /none of its servers can lie/],
 ])('a scenario with impossible liars is refused: %s', async (fields, message) => {
   await expect(loadOwnPlugin(ownFile(fields))).rejects.toThrow(message);
+});
+
+test('the altered fields that a lie does not name are counted', () => {
+  const changes = ['a', 'b', 'c'].map((field) => ({ field, sent: 1, correct: 2 }));
+  expect(liesText('n1', { lies: [{ kind: 'altered', type: 'Order', to: ['n2'], changes, spared: [] }] }, 'en')).toBe(
+    'n1 lies to n2: its Order has a “1”, not “2” and b “1”, not “2”. It also alters 1 other field.',
+  );
 });

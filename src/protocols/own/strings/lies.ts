@@ -1,5 +1,5 @@
 /** The words for the lies of a Byzantine server. */
-import { joinList } from '#base/english.ts';
+import { joinList, quantity } from '#base/english.ts';
 import { defineStrings } from '#model/language.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { nodeNames } from '#model/strings/en-phrases.ts';
@@ -17,6 +17,7 @@ export const lieStrings = defineStrings('own-protocol-lies', {
     const others = spared.length === 0 ? '' : `, which it sends to ${nodeNames(spared)}`;
     return `${node} lies to ${nodeNames(to)}: its ${type} has ${joinList(values)}${others}.`;
   },
+  moreChanges: (count: number) => `It also alters ${quantity(count, 'other field')}.`,
   matched: {
     name: 'Reply',
     text: (client: NodeId, from: Nodes, command: string, result: string | null) =>

@@ -24,11 +24,11 @@ function changesOf({ changes }: Lie) {
 export function liesText(node: NodeId, params: Params, language: Language): string {
   const strings = lieStrings[language];
   return joinSentences(
-    (params['lies'] as readonly Lie[]).map((lie) => {
+    (params['lies'] as readonly Lie[]).flatMap((lie) => {
       const type = lie.type === 'ClientReply' ? strings.reply : lie.type;
-      return lie.kind === 'altered'
-        ? strings.altered(node, lie.to, type, changesOf(lie), lie.spared)
-        : strings[lie.kind](node, lie.to, type);
+      if (lie.kind !== 'altered') return strings[lie.kind](node, lie.to, type);
+      const more = lie.changes.length > MAX_CHANGES ? [strings.moreChanges(lie.changes.length - MAX_CHANGES)] : [];
+      return [strings.altered(node, lie.to, type, changesOf(lie), lie.spared), ...more];
     }),
   );
 }

@@ -101,6 +101,7 @@ export const englishView = {
     const others = commands.length - named.length;
     return `Lost: ${joinList(others > 0 ? [...named, `${others} more`] : named)}. ${whyLost(first, plural(commands.length, 'it', 'them'))}`;
   },
+  otherLosses: (count: number) => `${quantity(count, 'other write')} ${plural(count, 'was', 'were')} also lost.`,
   staleRead: (replica: NodeId, key: string, at: Millis, read: number, newer: number) =>
     `Stale read: at ${formatNumber(at)} ms, ${replica} returned the old value of ${key} from position ${read}. The primary had already acknowledged position ${newer}.`,
   whyLost: (write: Lost) => whyLost(write),

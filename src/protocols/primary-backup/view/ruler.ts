@@ -155,7 +155,7 @@ function staleReadLines({ reads, writes }: Observed, strings: ViewStrings): read
   return [];
 }
 
-/** One line for each group of writes that were lost in the same way, for the latest groups. */
+/** One line for each group of writes that were lost in the same way, for the latest groups. The rest are counted. */
 function lossLines(lost: readonly Lost[], strings: ViewStrings): readonly Statement[] {
   const groups = new Map<string, Lost[]>();
   for (const write of lost) {
@@ -165,7 +165,8 @@ function lossLines(lost: readonly Lost[], strings: ViewStrings): readonly Statem
       .get(key)!
       .push(write);
   }
-  return [...groups.values()].slice(-MAX_LOST).map((group) =>
+  const earlier = [...groups.values()].slice(0, -MAX_LOST).flat();
+  const lines = [...groups.values()].slice(-MAX_LOST).map((group) =>
     statement(
       'bad',
       strings.loss(
@@ -174,4 +175,5 @@ function lossLines(lost: readonly Lost[], strings: ViewStrings): readonly Statem
       ),
     ),
   );
+  return earlier.length === 0 ? lines : [...lines, statement('bad', strings.otherLosses(earlier.length))];
 }

@@ -3,6 +3,7 @@ import type { LogRulerPanel } from '#model/panels/panels.ts';
 import { formSettings } from '#model/presets.ts';
 import { parsePlan } from '#model/text.ts';
 import plugin from '#protocols/primary-backup/index.ts';
+import type { Observed } from '#protocols/primary-backup/verify/observer.ts';
 import { playedBranch } from '#testing/runs/played-branch.ts';
 
 function pictureAt(id: string, until: number, changes = {}): LogRulerPanel {
@@ -97,4 +98,16 @@ test('a stale read is still shown after the replica has caught up', () => {
     ]
   `);
   expect(linesAt(900, { config: { readFrom: 'replica', readYourWrites: true } })).toEqual([]);
+});
+
+test('the lost writes that have no line of their own are counted', () => {
+  const { moments, checkStates } = playedBranch(plugin, 'replication-lag', { until: 800 });
+  const observed = checkStates.at(-1)!.observed as Observed;
+  const lost = observed.writes.lost.map((write, index) => ({ ...write, node: `n${index + 1}` }));
+  const [panel] = plugin.views.en.panels(moments.at(-1)!, { ...observed, writes: { ...observed.writes, lost } });
+  expect((panel as LogRulerPanel).lines.map(({ text }) => text)).toEqual([
+    expect.stringMatching(/^Lost: /),
+    expect.stringMatching(/^Lost: /),
+    '1 other write was also lost.',
+  ]);
 });

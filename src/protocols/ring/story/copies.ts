@@ -192,7 +192,8 @@ export function antiEntropyLines(strings: RingStoryStrings): RingLines {
             ? []
             : [strings.discards([scene.node], key, lost, kept)];
         });
-        return joinSentences([strings.exchanged(scene.node, peer, keys), ...discards.slice(0, MOST_DISCARDS)]);
+        const more = discards.length > MOST_DISCARDS ? [strings.moreDiscards(discards.length - MOST_DISCARDS)] : [];
+        return joinSentences([strings.exchanged(scene.node, peer, keys), ...discards.slice(0, MOST_DISCARDS), ...more]);
       },
     },
   };

@@ -180,3 +180,21 @@ describe('names and counts agree with the servers’ states', () => {
     expect(untruePhrases({ ...told, rounds }, scenario, claims)).toEqual([expect.stringContaining('come n4, n3')]);
   });
 });
+
+test('an exchange counts the discarded values that it does not name', async () => {
+  const { scenario } = presetNamed(ring, 'put-and-get')!;
+  const servers = ['n1', 'n2', 'n3'];
+  const keys = ['x', 'y', 'z'];
+  const plan = parsePlan(
+    [
+      ...keys.map((key, index) => `${100 + 50 * index}ms request c1>n1 put ${key} old`),
+      '300ms crash n3',
+      ...keys.map((key, index) => `${350 + 100 * index}ms request c1>n1 put ${key} new`),
+      '900ms crash n1',
+      '1000ms restart n3',
+    ].join('\n'),
+  );
+  const config = { ...LAST_WRITER_WINS, sloppy: false, tokens: 1, positions: 'n1:0 n2:1 n3:2', syncEvery: 60 };
+  const { rounds } = await tell(ring, { ...scenario, servers, plan, config }, 3_000);
+  expect(rounds.map(({ text }) => text).join('\n')).toContain('It also discards 1 other value.');
+});

@@ -171,6 +171,7 @@ const repairs = {
       keys.length === 0 ? `${node} has no keys there, and asks for ${peer}’s` : `${node} sends ${keyList(keys)}`
     }.`,
   exchanged: (node: NodeId, peer: NodeId, keys: Texts) => `${node} updates ${keyList(keys)} from ${peer}’s data.`,
+  moreDiscards: (count: number) => `It also discards ${quantity(count, 'other value')}.`,
 };
 
 const membership = {

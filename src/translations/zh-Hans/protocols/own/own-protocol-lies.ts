@@ -13,6 +13,7 @@ export const table = translate<typeof lieStrings>('own-protocol-lies', {
     const others = spared.length === 0 ? '' : zh`，发给 ${nodeNames(spared)} 的却是真实的值`;
     return zh`${node} 对 ${nodeNames(to)} 撒谎：${type} 中的 ${values.join('，')}${others}。`;
   },
+  moreChanges: (count) => zh`它还篡改了另外 ${count} 个字段。`,
   matched: {
     name: '响应',
     text: (client, from, command, result) =>

@@ -94,6 +94,7 @@ export const chineseView = {
     const others = commands.length - named.length;
     return zh`已丢失：${list(named)}${others > 0 ? zh`，以及另外 ${others} 次写入` : ''}。${whyLost(first, commands.length)}`;
   },
+  otherLosses: (count) => zh`另有 ${count} 次写入也已丢失。`,
   staleRead: (replica, key, at, read, newer) =>
     zh`读到旧值：${formatNumber(at)} ms 时，${replica} 返回了 ${key} 在位置 ${read} 的旧值，而主节点此前已确认位置 ${newer}。`,
   whyLost: (write) => whyLost(write, 1),

@@ -170,6 +170,7 @@ export const table = translate<typeof ringStoryStrings>('ringStory', {
       keys.length === 0 ? zh`${node} 在这个范围内没有键，于是向 ${peer} 索取` : zh`${node} 发送 ${keyList(keys)}`
     }。`,
   exchanged: (node, peer, keys) => zh`${node} 用 ${peer} 的数据更新 ${keyList(keys)}。`,
+  moreDiscards: (count) => zh`它还丢弃了另外 ${count} 个值。`,
 
   joins: (node, neighbours, own, more, sources) =>
     zh`${node} 加入哈希环${neighbours.length === 0 ? '' : zh`，位于 ${joinList(neighbours)} 之间`}。它负责 ${own} 个区间，向 ${nodeList(sources)} 索取其中的键。${
