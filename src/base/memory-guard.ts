@@ -6,6 +6,15 @@ export function setMemoryGuard(check: (bytes: number) => void): void {
   guard = check;
 }
 
+/** The `code` of the error that a guard throws. */
+export const OUT_OF_MEMORY = 'ERR_OUT_OF_MEMORY';
+
+/** Whether the guard has stopped the work, or Node has ended a thread whose heap was full. */
+export function isOutOfMemory(error: unknown): boolean {
+  const code = (error as { readonly code?: unknown } | null | undefined)?.code;
+  return code === OUT_OF_MEMORY || code === 'ERR_WORKER_OUT_OF_MEMORY';
+}
+
 /** A loop calls this at each step. */
 export function guardMemory(): void {
   guard(0);

@@ -4,8 +4,14 @@
  *
  * @module-tag slow
  */
-import { beforeAll, describe, expect, test } from 'vitest';
+import { EventEmitter } from 'node:events';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
+import { setMemoryGuard } from '#base/memory-guard.ts';
 import * as library from '#library/index.ts';
+import { requireMemory } from '#library/memory.ts';
 import { plugins } from '#protocols/index.ts';
 import { commandLine } from '#testing/command-line/command-line.ts';
 
@@ -33,6 +39,7 @@ const files: { [path: string]: string } = {
     off: ['vote-once'],
     plan: ['10ms fire n1 election', '10ms fire n2 election'],
   }),
+  'two-exercises.txt': 'https://lab.example/#lesson=1\nhttps://lab.example/#lesson=2\n',
   'load.json': JSON.stringify({ consensusLab: 15, protocol: 'balancer', measure: { duration: 2_000, warmUp: 0 } }),
 };
 const call = (line: string) => commandLine(line, { plugins, files });
@@ -81,6 +88,10 @@ describe('the command line', () => {
     [`${SWEEP} --set burstRate=200`, 2, /remove --set burstRate/],
     [`${SWEEP} --set rate=5`, 2, /remove --set rate/],
     [`${SWEEP} --plan "5s crash s1"`, 0, /ended before the plan line '5000ms crash s1'/],
+    ['grade two-exercises.txt --exercise two-exercises.txt', 2, /--exercise: found several different links/],
+    ['explore paxos --set phase1=2 --states 5', 4, /phase1 has no effect with quorums/],
+    ['explore paxos --set phase1=2 --liveness --states 5', 4, /phase1 has no effect with quorums/],
+    ['fuzz paxos --set quorums=majority --set phase1=2 --seeds 1 --workers 1', 0, /phase1 has no effect with quorums/],
     ['help run replay', 0, /'replay' has no effect/],
     ['store --list shards', 0, /'shards' has no effect/],
     ['check twenty-timeouts.jsonl', 1, /before it: 0 or (\d+ or ){15}others\n/],
@@ -93,11 +104,51 @@ describe('the command line', () => {
     expect(code).toBe(expected);
   });
 
+  test('explore has no verdict if its thread runs out of memory', async () => {
+    class FullThread extends EventEmitter {
+      postMessage(): void {
+        const error = Object.assign(new Error('heap full'), { code: 'ERR_WORKER_OUT_OF_MEMORY' });
+        queueMicrotask(() => this.emit('error', error));
+      }
+      terminate(): void {}
+    }
+    const spy = vi.spyOn(process.getBuiltinModule('node:worker_threads'), 'Worker');
+    spy.mockImplementation(FullThread as never);
+    onTestFinished(() => spy.mockRestore());
+    expect(await call('explore paxos')).toMatchObject({
+      code: 4,
+      out: expect.stringMatching(/no verdict, because it needs more memory than Node allows/),
+    });
+  });
+
   test('each run of a sweep is the run that --rate measures with the same plan', async () => {
     const json = async (line: string) => JSON.parse((await call(`${line} --for 5s --plan "1s crash s1" --json`)).out);
     const [{ points, runs }, alone] = [await json('balance --sweep rate=50,100'), await json('balance --rate 100')];
     expect(points[1].errors).toBeCloseTo(0.26, 1);
     expect(runs[1].checksum).toBe(alone.checksum);
+  });
+});
+
+describe('attached programs', () => {
+  const folder = mkdtempSync(join(tmpdir(), 'unused-input-'));
+  const program = join(folder, 'echo.mjs');
+  writeFileSync(
+    program,
+    `import { createInterface } from 'node:readline';
+    for await (const line of createInterface({ input: process.stdin })) {
+      const { src, dest, body: { type, msg_id, echo } } = JSON.parse(line);
+      console.log(JSON.stringify({ src: dest, dest: src, body: { type: type + '_ok', in_reply_to: msg_id, echo } }));
+    }`,
+  );
+  afterAll(() => rmSync(folder, { recursive: true }));
+
+  test.each<[line: string, said: RegExp]>([
+    ['attach --test --faults "drop n0>c1 nothing#1"', /"drop n0>c1 nothing#1" was never injected/],
+    ['attach --test --nemesis partition', /--nemesis has no effect here; these faults occur between programs/],
+    ['test --shrink --faults "drop n0>c1 nothing#1"', /--shrink has no effect/],
+  ])('%s says %s', async (line, said) => {
+    const rest = `-w echo --node-count 1 --rate 20 --time-limit 0.5 --logs "${folder}" --save run.json`;
+    expect((await call(`${line} ${rest} -- "${process.execPath}" "${program}"`)).err).toMatch(said);
   });
 });
 
@@ -123,6 +174,16 @@ describe('the library', () => {
       'fuzz with an idle line',
       /"1ms restart n1" had no effect in any run/,
       () => fuzz('paxos', { runs: 1, plan: '1ms restart n1' }),
+    ],
+    [
+      'explore with an unused setting',
+      /phase1 has no effect/,
+      () => explore('paxos', { settings: { phase1: 2 }, states: 5 }),
+    ],
+    [
+      'fuzz with an unused setting',
+      /phase1 has no effect/,
+      () => fuzz('paxos', { settings: { quorums: 'majority', phase1: 2 }, runs: 1 }),
     ],
     ['fuzz with a remark', /no place for the plan’s remarks/, () => fuzz('paxos', { runs: 1, plan: REMARK })],
     [
@@ -178,6 +239,7 @@ describe('the library', () => {
   test.each<[what: string, call: () => Noted | Promise<Noted>]>([
     ['explore', () => explore('raft', { terms: 1, requests: 1, states: 5 })],
     ['fuzz', () => fuzz('paxos', { runs: 1, plan: '1ms crash n1' })],
+    ['fuzz with a setting that some seeds use', () => fuzz('paxos', { runs: 1, settings: { gridColumns: 2 } })],
     ['measure', () => measure('balancer', { ...SHORT, settings: { algorithm: 'random' } })],
     ['sweep', () => sweep('balancer', { duration: 200, vary: { rate: [5] } }).runs[0]!],
     ['place', () => place('ring', { ...KEYS, nodes: [{ id: 'a', weight: 2, rack: 'r' }, 'b'], replicas: 2 })],
@@ -200,6 +262,16 @@ describe('the library', () => {
       reason: 'violation',
       outcome: { state: 'holds' },
       next: [{ ok: false, properties: { LeaderCompleteness: 'violated' } }],
+    });
+  });
+
+  test('explore stops at a limit if the heap is nearly full', async () => {
+    setMemoryGuard(() => requireMemory(Infinity));
+    onTestFinished(() => setMemoryGuard(requireMemory));
+    expect(await explore('paxos')).toMatchObject({
+      ok: false,
+      reason: 'limit',
+      outcome: { state: 'not-checked', text: expect.stringContaining('more memory than Node allows') },
     });
   });
 

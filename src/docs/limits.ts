@@ -184,7 +184,7 @@ const MEMORY = [
       ['a plan, which needs about 1 KB per line and 64 bytes per character', 'refused before it runs'],
       ['placing keys, at about 250 bytes per key and 100 per replica', 'refused'],
       ['playing a new run', 'refused'],
-      ['model checking', 'the search fails; with `--liveness`, it is refused'],
+      ['model checking', 'the search ends without a verdict; with `--liveness`, it is refused'],
       ['checking a history', 'the verdict is unknown, unless a violation has been found'],
       [
         'keeping every event of a run, as `--rounds`, `--html`, `ask`, `compare`, `trace` and `check` do',

@@ -15,9 +15,9 @@ export interface Listener<From> {
   receive(message: From): void;
   /**
    * Called at most once, after the worker has ended and never before `startWorker` returns. `why` is an English
-   * sentence without a full stop.
+   * sentence without a full stop. Only a Node thread gives its `error`.
    */
-  failed(why: string): void;
+  failed(why: string, error?: unknown): void;
 }
 
 /** Never throws. If `spawn` throws, for example a SecurityError, the listener receives that as a failure. */
@@ -30,10 +30,10 @@ export function startWorker<To, From>(spawn: () => WorkerLike, listener: Listene
     worker.terminate();
     worker = null;
   };
-  const fail = (why: string): void => {
+  const fail = (why: string, error?: unknown): void => {
     if (worker === null) return;
     stop();
-    listener.failed(why);
+    listener.failed(why, error);
   };
   try {
     worker = spawn();
@@ -46,7 +46,7 @@ export function startWorker<To, From>(spawn: () => WorkerLike, listener: Listene
   worker.onerror = (event) => {
     event.preventDefault();
     const message = event.message ?? '';
-    fail(message === '' ? 'a worker could not be loaded' : `a worker failed: ${message}`);
+    fail(message === '' ? 'a worker could not be loaded' : `a worker failed: ${message}`, event.error);
   };
   return {
     post: (message, transfer = []) => worker?.postMessage(message, [...transfer]),

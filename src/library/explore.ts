@@ -13,7 +13,13 @@ import { pluginForSearch, type ProtocolPlugin } from '#model/plugin.ts';
 import { DEFAULT_VARIANT, startingBounds, type Bounds, type Setup } from '#model/search-config.ts';
 import { inProductUnits } from '#model/typed-settings.ts';
 import { BadInput } from './bad-input.ts';
-import { describeIgnored, describeInexactInput, IN_LIBRARY, type IgnoreRule } from './ignored-options.ts';
+import {
+  describeIgnored,
+  describeIgnoredSettings,
+  describeInexactInput,
+  IN_LIBRARY,
+  type IgnoreRule,
+} from './ignored-options.ts';
 import { throwFirstLoadError, knownRules, LANGUAGE, readText, strings } from './input.ts';
 import { stepsOf, violationOf, withFormat, withWarnings } from './result.ts';
 import { statesOf, withDetail, withLimit } from './states.ts';
@@ -31,6 +37,7 @@ export function searchLimits({ states, memory }: Pick<ExploreOptions, 'states' |
 
 /** The sentence about the limit at which a search has stopped, or null if it ended in another way. */
 export function describeLimit(end: ExploreResult['end']): string | null {
+  if (end === 'heap') return strings.limits.heap;
   return end === 'states' || end === 'depth' || end === 'bytes' ? strings.limits.search(end) : null;
 }
 
@@ -78,10 +85,11 @@ export function ignoredByProtocol(
   ];
 }
 
-function warningsOf(plugin: ProtocolPlugin, options: ExploreOptions, { commands }: Setup): readonly string[] {
+function warningsOf(plugin: ProtocolPlugin, options: ExploreOptions, { commands, scenario }: Setup): readonly string[] {
   const hasFewerRequests = typeof options.requests === 'number' && commands.length < options.requests;
   return [
     ...describeInexactInput(plugin, options),
+    ...(options.settings === undefined ? [] : describeIgnoredSettings(plugin, scenario, options)),
     ...describeIgnored(options, ignoredByProtocol(plugin, options)),
     ...(hasFewerRequests ? [strings.ignored.fewerRequests(commands.length)] : []),
   ];

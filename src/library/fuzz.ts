@@ -1,9 +1,11 @@
 /** Runs random tests with faults, and shrinks the violations that they find. */
+import { describeLimitedSettings, describeUnusedSettings } from '#app/play/diagnosis/overridden-settings.ts';
 import { readShape } from '#app/tool-pages/explore/shape.ts';
 import { notGuaranteedText } from '#app/narration/verdicts/outcome.ts';
 import type { FoundViolation } from '#checks/fuzz/fuzzer.ts';
 import { Run } from '#checks/fuzz/run.ts';
 import { NODE_THREW } from '#checks/properties.ts';
+import { shaped, type Shape } from '#checks/fuzz/shape.ts';
 import { Shrink } from '#checks/fuzz/shrink.ts';
 import type { Tally } from '#checks/fuzz/tally.ts';
 import { searchResults } from '#checks/search-states.ts';
@@ -29,6 +31,8 @@ import { statesOf, withSearchError } from './states.ts';
 import type { FuzzOptions, FuzzResult, PropertyStates } from './types.ts';
 
 const RUNS = 200;
+/** The number of seeds in which to look for a run that uses a setting. */
+const SAMPLED_SEEDS = 200;
 
 export async function fuzzProtocol(
   plugin: ProtocolPlugin,
@@ -49,6 +53,8 @@ export async function fuzzProtocol(
   const { found, error, tally } = progress;
   const warnings = [
     ...describeInexactInput(plugin, { ...parts, plan }),
+    ...(shape?.settings === undefined ? [] : describeLimitedSettings(plugin, example, LANGUAGE)),
+    ...(await describeUnusedInTests(plugin, shape)),
     ...planWarningsOf(plugin, example),
     ...describeIdleLines(shape?.plan ?? [], tally),
   ];
@@ -80,6 +86,17 @@ export async function fuzzProtocol(
     ...fuzzedStates(plugin, progress),
     ...counts,
   };
+}
+
+/** Warnings about pinned settings that have no effect. The other settings vary by seed, so one run does not show that. */
+export async function describeUnusedInTests(plugin: ProtocolPlugin, shape: Shape | null): Promise<readonly string[]> {
+  if (shape?.settings === undefined) return [];
+  const tests = shaped(plugin, await plugin.randomTests(), shape);
+  const seeds = Array.from({ length: SAMPLED_SEEDS }, (_, index) => index + 1);
+  return Object.keys(shape.settings).flatMap((key) => {
+    const describe = (seed: number) => describeUnusedSettings(plugin, tests(seed, []).scenario, LANGUAGE, [key]);
+    return seeds.every((seed) => describe(seed).length > 0) ? describe(1) : [];
+  });
 }
 
 /** Warnings about the lines of the plan that did nothing in any run, or that no run reached. */

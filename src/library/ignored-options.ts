@@ -59,9 +59,20 @@ export function describeIgnoredInScenario(
 ): readonly string[] {
   return [
     ...describeInexactInput(plugin, options),
-    ...describeLimitedSettings(plugin, scenario, LANGUAGE),
-    ...describeUnusedSettings(plugin, scenario, LANGUAGE, Object.keys(options.settings ?? {})),
+    ...describeIgnoredSettings(plugin, scenario, options),
     ...describeIgnored(options, ignoredByCluster(plugin, scenario)),
+  ];
+}
+
+/** The library's warnings about the settings that `scenario` limits or does not use. */
+export function describeIgnoredSettings(
+  plugin: ProtocolPlugin,
+  scenario: Scenario,
+  { settings = {} }: Pick<ScenarioOptions, 'settings'>,
+): readonly string[] {
+  return [
+    ...describeLimitedSettings(plugin, scenario, LANGUAGE),
+    ...describeUnusedSettings(plugin, scenario, LANGUAGE, Object.keys(settings)),
   ];
 }
 

@@ -1,4 +1,5 @@
 /** Lets long work end with a message before V8 ends the process for lack of memory. */
+import { OUT_OF_MEMORY } from '#base/memory-guard.ts';
 import { BadInput } from './bad-input.ts';
 import { en } from './strings/en.ts';
 
@@ -76,5 +77,5 @@ function findCollector(): (() => void) | undefined {
 
 /** Throws BadInput if the heap is nearly full. */
 export function requireMemory(extraBytes: number): void {
-  if (isHeapNearlyFull(extraBytes)) throw new BadInput(en.outOfMemory);
+  if (isHeapNearlyFull(extraBytes)) throw Object.assign(new BadInput(en.outOfMemory), { code: OUT_OF_MEMORY });
 }

@@ -3,6 +3,7 @@
  * `self.postMessage`. Node's modules are not imported, so that the library can still be bundled for a browser.
  */
 import type { Transferable } from 'node:worker_threads';
+import { isOutOfMemory } from '#base/memory-guard.ts';
 import type { WorkerLike } from '#hosts/nodes/worker-link.ts';
 import { en } from './strings/en.ts';
 
@@ -41,9 +42,10 @@ export function workerThread(program: string): WorkerLike {
   const receiver = outer as unknown as Worker;
   inner.on('message', (data: unknown) => outer.onmessage?.call(receiver, new MessageEvent('message', { data })));
   inner.on('messageerror', () => outer.onmessageerror?.call(receiver, new MessageEvent('messageerror')));
-  inner.on('error', (error: NodeJS.ErrnoException) => {
-    const message = error.code === 'ERR_WORKER_OUT_OF_MEMORY' ? en.outOfMemory : error.message;
-    outer.onerror?.call(receiver, Object.assign(new Event('error', { cancelable: true }), { message }) as ErrorEvent);
+  inner.on('error', (error: Error) => {
+    const message = isOutOfMemory(error) ? en.outOfMemory : error.message;
+    const event = Object.assign(new Event('error', { cancelable: true }), { message, error });
+    outer.onerror?.call(receiver, event as ErrorEvent);
   });
   return outer;
 }

@@ -5,6 +5,7 @@ export const gradeEnglish = {
   unclosedQuote: (line: number) =>
     `line ${line}: a cell begins with a quotation mark that is never closed; close or remove it`,
   noExercise: 'this link contains a run but no exercise; to create one, choose Share and then As an exercise',
+  severalLinks: 'found several different links; give only your own link to the exercise',
   noLesson: (typed: string, meant: string | null, known: readonly string[]) =>
     `unknown lesson '${typed}'; ${meant === null ? `use one of: ${known.join(', ')}` : `did you mean ${meant}?`}`,
   unchecked:

@@ -25,5 +25,10 @@ export const ignoredEnglish = {
   notRandom: 'this method does not pick at random, so add --rate to measure random arrivals',
   notHashed: 'this method does not hash that part of a request, so choose one in the file that does',
   loadTest: 'the file’s duration and warm-up have no effect here; to measure it, use store or balance --scenario',
+  oneProgram: 'these faults occur between programs, so run at least two',
+  rerunDecides: 'the saved run determines what is checked',
+  scriptNotShrunk: 'a script of faults is shrunk only together with random faults, so add --nemesis',
+  faultNotInjected: (fault: string) =>
+    `the fault "${fault}" was never injected; check that its message is sent, or its time reached, while the clients run`,
   oneRun: 'a single run uses one thread, so add --sweep or --variants',
 };

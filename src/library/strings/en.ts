@@ -11,6 +11,7 @@ export const en = {
       `The run stopped at ${at} ms, because a run is limited to ${formatNumber(most)} events, so there is no verdict.`,
     search: (limit: 'states' | 'depth' | 'bytes') =>
       `The search reached its ${{ states: 'state', depth: 'depth', bytes: 'memory' }[limit]} limit, so there is no verdict.`,
+    heap: 'The search needs more memory than Node allows, so there is no verdict. Raise the limit with NODE_OPTIONS=--max-old-space-size=8000.',
     measured: 'The run stopped early, so there is no verdict.',
   },
   nothingViolated: 'this run does not violate any property',

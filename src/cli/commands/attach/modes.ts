@@ -6,7 +6,7 @@ import { warnOfIgnoredFlags } from '#cli/ignored-flags.ts';
 import { checkOutputs } from '#cli/outputs.ts';
 import { cli } from '#cli/strings/strings.ts';
 import { checkCombinations, splitArgs, type Flags } from './flags.ts';
-import { ignoredBySetup } from './ignored.ts';
+import { ignoredBySetup, warnOfUnusedFaults } from './ignored.ts';
 import { servePage } from './page/server.ts';
 import { openSaved, saveRun } from './save.ts';
 import { Session } from './session.ts';
@@ -26,11 +26,10 @@ export async function runAttach(given: readonly string[], context: Context): Pro
   const setup = await setupOf(flags, command, context);
   const saved = flags.rerun === undefined ? null : await openSaved(context, flags.rerun);
   checkOutputs(context, flags, { others: command });
-  warnOfIgnoredFlags<Flags & TestFlags>(
-    context,
-    flags,
-    ignoredBySetup({ ...setup, scenario: (saved ?? setup).scenario }),
-  );
+  warnOfIgnoredFlags<Flags & TestFlags>(context, flags, [
+    [['availability', 'consistency-model'], saved !== null, cli.ignored.rerunDecides],
+    ...ignoredBySetup({ ...setup, scenario: (saved ?? setup).scenario }),
+  ]);
   if (flags.test === true) return runTests(setup, flags, command, context);
   const last = (saved?.moments.length ?? 1) - 1;
   const until = wholeNumber('--at', flags.at, 0, last) ?? last;
@@ -48,6 +47,7 @@ export async function runAttach(given: readonly string[], context: Context): Pro
   const { branch } = session.live;
   const isSaved = flags.save !== undefined && saveRun(context, branch, flags.save) !== null;
   const { state, lines } = await session.check();
+  if (state !== 'fail') warnOfUnusedFaults(context, session.unusedFaults);
   const isSlowByDefault = state !== 'pass' && saved === null && flags.latency === undefined;
   const hints = isSlowByDefault ? [strings.slowByDefault(setup.scenario.network.latency.join(' to '))] : [];
   context.write(['', ...lines, ...hints, ...(isSaved ? [strings.saved(flags.save!)] : []), ''].join('\n'));

@@ -49,6 +49,8 @@ export class Session {
   });
   private readonly setup: Setup;
   private injector: Injector;
+  /** The injector of the first run, which alone has the faults of `--faults`. */
+  private readonly firstInjector: Injector;
   private work = new AbortController();
   /** The verdict from when the clients finished, with the history that it covers. */
   private checked: { readonly verdict: RunVerdict; readonly history: object } | null = null;
@@ -56,7 +58,13 @@ export class Session {
   constructor(setup: Setup) {
     this.setup = setup;
     this.live = createRun(setup);
-    this.injector = this.steer(setup.faults);
+    this.firstInjector = this.steer(setup.faults);
+    this.injector = this.firstInjector;
+  }
+
+  /** The faults of `--faults` that have not been injected. */
+  get unusedFaults(): readonly Fault[] {
+    return this.setup.faults.filter((fault) => !this.firstInjector.injected.includes(fault));
   }
 
   /** The faults that apply to all messages of a type. */

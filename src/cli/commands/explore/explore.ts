@@ -18,14 +18,15 @@ import type { ExploreOptions } from '#library/types.ts';
 import { shortName } from '#model/own-name.ts';
 import { isOwnPlugin } from '#model/own-tests.ts';
 import { pluginForSearch, type ProtocolPlugin } from '#model/plugin.ts';
+import type { Setup } from '#model/search-config.ts';
 import { splitList, rulesIn, settingsIn, warnOfSettings, wholeNumber } from '#cli/arguments.ts';
-import { BadInput, defineCommand, listedProtocols, pluginOf, EXIT, writeJson } from '#cli/command.ts';
+import { BadInput, defineCommand, listedProtocols, pluginOf, EXIT, writeJson, type Context } from '#cli/command.ts';
 import { JSON_FLAG, OFF_FLAG, type FlagTable, type FlagValues } from '#cli/flags.ts';
 import { exploreDocument, exploreSummary } from './explore-document.ts';
 import { answerLiveness } from './liveness.ts';
 import { explorerThread } from '#library/thread.ts';
 import { cli } from '#cli/strings/strings.ts';
-import { warnOfUnworkableSettings } from '#cli/diagnosis.ts';
+import { warnOfUnusedSettings, warnOfUnworkableSettings } from '#cli/diagnosis.ts';
 
 const strings = cli.explore;
 
@@ -109,17 +110,14 @@ export const explore = defineCommand({
     warnOfIgnoredFlags(context, flags, listIgnored(plugin ?? model!, flags));
     if (flags.liveness === true) {
       if (plugin === null) throw new BadInput(strings.noLiveness(name));
-      return answerLiveness(
-        context,
-        plugin,
-        searchSetup(plugin, optionsOf(plugin, flags), ({ bounds }) => bounds),
-        {
-          goal: flags.goal,
-          early: flags.early === true,
-          states: wholeNumber('--states', flags.states, 1) ?? null,
-          json: flags.json === true,
-        },
-      );
+      const setup = searchSetup(plugin, optionsOf(plugin, flags), ({ bounds }) => bounds);
+      warnOfSetup(context, plugin, setup, flags);
+      return answerLiveness(context, plugin, setup, {
+        goal: flags.goal,
+        early: flags.early === true,
+        states: wholeNumber('--states', flags.states, 1) ?? null,
+        json: flags.json === true,
+      });
     }
     const isPlain = Object.keys(flags).every((flag) => flag === 'json' || flag === 'workers');
     const failing = loaded !== null && isPlain ? await findFailingSetup(loaded) : undefined;
@@ -133,8 +131,7 @@ export const explore = defineCommand({
             setup: failing ?? searchSetup(plugin, { ...options, variant }),
             symmetric: flags['no-symmetry'] !== true,
           };
-    if (subject.type === 'plugin' && flags.set !== undefined)
-      warnOfUnworkableSettings(context, plugin!, subject.setup.scenario);
+    if (subject.type === 'plugin') warnOfSetup(context, plugin!, subject.setup, flags);
     const result = await searched(subject, flags, context.catchInterrupt?.());
     if (result.error !== null) context.warn(result.error);
     const document = await exploreDocument(model ?? shortName(plugin!.protocol.name), plugin, subject, result, variant);
@@ -146,6 +143,12 @@ export const explore = defineCommand({
     return exitCodeOf(result);
   },
 });
+
+function warnOfSetup(context: Context, plugin: ProtocolPlugin, { scenario }: Setup, { set }: Flags): void {
+  if (set === undefined) return;
+  warnOfUnworkableSettings(context, plugin, scenario);
+  warnOfUnusedSettings(context, plugin, scenario, Object.keys(settingsIn(plugin.protocol.settings, set)));
+}
 
 function exitCodeOf({ end, violations, complete }: ExploreResult): number {
   if (end === 'failed') return EXIT.failure;

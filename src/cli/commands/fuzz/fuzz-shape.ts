@@ -2,6 +2,7 @@
 import { readShape } from '#app/tool-pages/explore/shape.ts';
 import { matchName } from '#base/names.ts';
 import { FAULT_KINDS, shaped, type FaultKind, type Shape } from '#checks/fuzz/shape.ts';
+import { describeUnusedInTests } from '#library/fuzz.ts';
 import { throwFirstLoadError, withSuggestion } from '#library/input.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { printPlan } from '#model/text.ts';
@@ -51,6 +52,7 @@ export async function shapeOf(context: Context, plugin: ProtocolPlugin, flags: F
   // The first seed's cluster stands in for the others.
   if (shape?.settings !== undefined)
     warnOfUnworkableSettings(context, plugin, shaped(plugin, randomTests, shape)(1, []).scenario);
+  for (const warning of await describeUnusedInTests(plugin, shape)) context.warn(warning);
   warnOfPlan(context, plugin, example);
   return shape;
 }

@@ -102,10 +102,11 @@ function listIn(context: Context, source: string): readonly Submission[] {
 
 async function givenAssignment(context: Context, kind: (typeof KINDS)[number], value: string): Promise<Assignment> {
   try {
-    const [link = ''] =
+    const [link = '', ...others] =
       kind === 'exercise'
         ? submissionsIn(context, [value]).flatMap((one) => one.link ?? [])
         : [`${kind}=${encodeURIComponent(value)}`];
+    if (others.some((other) => other !== link)) throw new BadInput(strings.severalLinks);
     const assignment = await assignmentIn(sourcesOfRuns(context), link);
     if (assignment === null) throw new BadInput(strings.noExercise);
     return assignment;

@@ -14,7 +14,7 @@ import { checkOutputs } from '#cli/outputs.ts';
 import { strings as library } from '#library/input.ts';
 import { cli } from '#cli/strings/strings.ts';
 import { MOST_PROGRAMS } from '#protocols/attached/node/names.ts';
-import { runTests } from './test-mode.ts';
+import { isScripted, runTests } from './test-mode.ts';
 
 const strings = cli.attach.wrong;
 
@@ -82,6 +82,7 @@ export async function runMaelstromTest(
     ...ignoredBySetup(checked),
     [['nodes', 'node', 'nodes-file'], 'node-count' in typed, library.ignored.overriddenBy('--node-count')],
     [['shrink'], 'no-shrink' in typed, library.ignored.overriddenBy('--no-shrink')],
+    [['shrink'], isScripted(flags), cli.ignored.scriptNotShrunk],
   ]);
   const store = flags.logs === undefined ? createStore(context, String(checked.scenario.config['workload'])) : null;
   const setup = store === null ? checked : await setupOf({ ...flags, logs: store.logs }, command, context, 'maelstrom');

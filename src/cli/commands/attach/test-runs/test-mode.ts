@@ -7,6 +7,7 @@ import { wholeNumber } from '#cli/arguments.ts';
 import { printFault } from '#cli/commands/attach/faults/fault.ts';
 import { nemesisOf } from '#cli/commands/attach/faults/random.ts';
 import type { Flags } from '#cli/commands/attach/flags.ts';
+import { warnOfUnusedFaults } from '#cli/commands/attach/ignored.ts';
 import { saveRun } from '#cli/commands/attach/save.ts';
 import type { Setup } from '#cli/commands/attach/setup.ts';
 import { EXIT, writeJson, type Context } from '#cli/command.ts';
@@ -57,9 +58,11 @@ export async function runTests(
     if (flags.json !== true) context.write(lines.map((line) => `${line}\n`).join(''));
   };
   const testing = { setup, flags, context, tester, jobs, say };
-  const { runs, shown } = await runAll(testing);
+  const { runs, shown, unused } = await runAll(testing);
   const count = (state: Summary['state']) => runs.filter((run) => run.state === state).length;
   const totals = { passed: count('pass'), failed: count('fail'), undecided: count('undecided') };
+  // A violation can end a run before its later faults.
+  if (totals.failed === 0) warnOfUnusedFaults(context, unused);
   if (runs.length > 1) say([strings.totals(runs.length, totals.failed, totals.undecided)]);
   say(differencesFromMaelstrom(testing, shown));
   const failure = totals.failed > 0 ? await reportFailure(testing, shown, command, invocation) : null;
@@ -75,13 +78,13 @@ export async function runTests(
 }
 
 /** A script names the messages of one seed, so without random faults all runs use that seed. */
-function isScripted({ faults, nemesis }: Flags): boolean {
+export function isScripted({ faults, nemesis }: Flags): boolean {
   return faults !== undefined && nemesis === undefined;
 }
 
 /**
  * `shown` is the first failed run, otherwise the first undecided one, otherwise the first. Only summaries of the others
- * are kept.
+ * are kept. `unused` are the scripted faults that no run has injected.
  */
 async function runAll({ tester, setup, flags, say }: Testing) {
   const { scenario, faults, nemeses, mode } = setup;
@@ -89,9 +92,11 @@ async function runAll({ tester, setup, flags, say }: Testing) {
   const step = isScripted(flags) ? 0 : 1;
   const rank = ({ verdict, seed }: TestResult) => ['fail', 'undecided', 'pass'].indexOf(verdict.state) * count + seed;
   let shown: TestResult | undefined;
+  const unused = new Set(faults);
   const one = async (index: number): Promise<Summary> => {
     const result = await tester.run({ seed: scenario.seed + index * step, faults, nemeses });
     if (shown === undefined || rank(result) < rank(shown)) shown = result;
+    for (const fault of result.faults) unused.delete(fault);
     const { seed, verdict, limit } = result;
     return {
       seed,
@@ -114,7 +119,7 @@ async function runAll({ tester, setup, flags, say }: Testing) {
     if (mode === 'maelstrom' && run.state !== 'pass') break;
   }
   say(['', ...(runs.length > 1 ? [strings.ofSeed(shown!.seed)] : []), ...report(shown!)]);
-  return { runs, shown: shown! };
+  return { runs, shown: shown!, unused: [...unused] };
 }
 
 function report({ verdict, limit }: TestResult): readonly string[] {
