@@ -7,7 +7,7 @@ import { clientsIn } from '#model/clients.ts';
 import type { TypedRequest } from './send.ts';
 
 /**
- * The request that the line sends now, if it takes the same route as the dialog's. A plan line that names its server is
+ * The request that the line sends now, if it takes the same route as the dialog's. A line that begins with `request` is
  * carried out as it is written, and so is every line in an exercise.
  */
 export function requestIn(lab: Lab, { choice, at }: TypedLine, typed: string): TypedRequest | null {
@@ -17,7 +17,7 @@ export function requestIn(lab: Lab, { choice, at }: TypedLine, typed: string): T
   const { world } = momentOf(state);
   const words = typed.trim().split(/[\s>:]+/);
   if (!clientsIn(world, state.branch.scenario).includes(node)) return null;
-  if (to !== null && (words[0] === 'request' || !(to in world.nodes))) return null;
+  if (words[0]!.toLowerCase() === 'request' || (to !== null && !(to in world.nodes))) return null;
   const anyClient = !words.includes(node);
   return { command, client: node, to, anyClient };
 }
