@@ -23,9 +23,11 @@ export function routeRequest(
   if (!clientsIn(world, scenario).includes(request.node)) return [request];
   const side = scenario.servers.find((id) => id === request.to) ?? homeOf(scenario, world, request.node);
   const node = side === undefined ? request.node : chooseClient(protocol, scenario, world, request, side, peers);
-  const read = choosesReadyClient(corrections, scenario)
-    ? readFirst?.(request.command, world.nodes[node]?.state, runningStates(world, scenario.servers))
-    : null;
+  const { status = 'up', state } = world.nodes[node] ?? {};
+  const read =
+    status === 'up' && choosesReadyClient(corrections, scenario)
+      ? readFirst?.(request.command, state, runningStates(world, scenario.servers))
+      : null;
   const choices: Choice[] = [];
   if (addsClients && side !== undefined && !isBeside(world, node, side))
     choices.push({ type: 'client', node, to: side });

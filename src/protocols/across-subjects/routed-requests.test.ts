@@ -139,6 +139,11 @@ describe('on the ring', () => {
     expect(planResults(ring, `${plan}; 1s read x`).results.at(-1)).toEqual(value);
   });
 
+  test('a crashed client’s write is refused without a read that the plan does not have', () => {
+    const { record } = planOutcome(ring, '0s write x = 1; 500ms crash c1; 600ms write x = 2');
+    expect(record.withoutEffect).toHaveLength(1);
+  });
+
   test('a write does not read under last-writer-wins', () => {
     const parts = { settings: { conflicts: 'last-writer-wins' } };
     expect(requestsOf(ring, '0s write x = 1; 500ms write x = 2', parts)).toBe('c1 put x 1; c1 put x 2');
