@@ -9,6 +9,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
+import { writeWebPage } from '#app/share/web-page-html.ts';
 import { setMemoryGuard } from '#base/memory-guard.ts';
 import * as library from '#library/index.ts';
 import { requireMemory } from '#library/memory.ts';
@@ -55,6 +56,9 @@ beforeAll(async () => {
   files['pair.txt'] = `Look at this: https://lab.example/${await linkOf('compare a.json b.json')}\n`;
   const [first, second] = [await linkOf('replay a.json'), await linkOf('replay b.json')];
   files['two-links.txt'] = `First: https://lab.example/${first}\n\nSecond: https://lab.example/${second}\n`;
+  const pageOf = (fragment: string) => writeWebPage('<meta name="consensus-lab-run" content="">\n', { fragment });
+  files['two-pages.html'] = pageOf(first) + pageOf(second);
+  files['one-page-twice.html'] = pageOf(first) + pageOf(first);
   files['one-link-twice.txt'] = `[https://lab.example/${first.slice(0, 30)}…](https://lab.example/${first})\n`;
 });
 
@@ -68,6 +72,9 @@ describe('the command line', () => {
     ['replay pair.json --title Both', 1, /Both[^]*failed: run 2\nlink .*&r=/],
     ['replay damaged-pair.json', 2, /run B: /],
     ['replay two-links.txt', 2, /links to several runs/],
+    ['replay two-pages.html', 2, /links to several runs/],
+    ['replay one-page-twice.html', 0, /^Raft: /],
+    ['run two-pages.html', 0, /only the first is used/],
     ['replay one-link-twice.txt', 0, /^Raft: /],
     ['compare pair.txt', 1, /^A .*\nB /],
     ['compare pair.json a.json', 0, RUN_B],
@@ -250,6 +257,7 @@ describe('the library', () => {
   test.each<[what: string, said: RegExp, call: () => unknown]>([
     ['fuzz without faults', /list of faults is empty/, () => fuzz('paxos', { faults: [] })],
     ['replay of two links', /links to several runs/, () => replay(files['two-links.txt']!)],
+    ['replay of two pages', /links to several runs/, () => replay(files['two-pages.html']!)],
     ['replay of a damaged run B', /^run B: /, () => replay(files['damaged-pair.json']!)],
     ['checklist with buckets', /buckets/, () => checklist('store', { buckets: true } as object)],
   ])('%s is refused: %s', async (_, said, work) => {

@@ -19,7 +19,7 @@ import { handoutInLink } from './handout-link.ts';
 import { splitRemarks } from './plan-remarks.ts';
 import { parseRemark, plainTitle, printRemark } from './remark-lines.ts';
 import { explain } from './strings/strings.ts';
-import { linkInWebPage } from './web-page.ts';
+import { hasSeveralWebPages, linkInWebPage } from './web-page.ts';
 
 const Lines = v.optional(v.array(v.string()));
 const RunForm = v.looseObject({
@@ -74,6 +74,7 @@ export function handoutInFile(text: string): ListedHandout | HandoutProblem | nu
 
 /** Like `handoutInFile`, for any text that `readFile` opens, which includes a saved page. */
 export async function handoutIn(text: string): Promise<ListedHandout | HandoutProblem | null> {
+  if (hasSeveralWebPages(text)) return null;
   return linkInWebPage(text) === null ? handoutInFile(text) : handoutInLink(text);
 }
 

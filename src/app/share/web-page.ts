@@ -16,6 +16,11 @@ export function linksInWebPages(text: string): readonly { readonly link: string;
   }));
 }
 
+/** Whether the text joins saved pages with different links. */
+export function hasSeveralWebPages(text: string): boolean {
+  return new Set(linksInWebPages(text).map(({ link }) => link)).size > 1;
+}
+
 /** What `tools/web-page/loader.ts` tells the lab in a saved page. */
 export interface SavedPage {
   readonly html: string;

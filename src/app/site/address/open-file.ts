@@ -2,7 +2,7 @@
 import { hidingRunIf } from '#app/play/handout.ts';
 import type { PluginSource } from '#model/plugin.ts';
 import type { Lab } from '#app/lab.ts';
-import { linkInWebPage } from '#app/share/web-page.ts';
+import { hasSeveralWebPages, linkInWebPage } from '#app/share/web-page.ts';
 import { markReceived } from './received-run.ts';
 
 import { openFragment } from './address.ts';
@@ -21,7 +21,7 @@ export async function openFileText(
   name: string,
 ): Promise<void> {
   const link = linkInWebPage(text);
-  if (link?.startsWith('#s=') === true) {
+  if (link?.startsWith('#s=') === true && !hasSeveralWebPages(text)) {
     const { noteInWebPage } = await import('#app/share/web-page-html.ts');
     const about = noteInWebPage(text);
     if (!(await openFragment(lab, plugins, link)) || about === '') return;

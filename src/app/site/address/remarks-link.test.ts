@@ -162,3 +162,14 @@ describe('remarks in a typed plan', () => {
     expect(textsOf(lab)!.map((texts) => texts.length)).toEqual([4, 1]);
   });
 });
+
+test('a file that joins two saved pages is refused', async () => {
+  const pages = [await linkToRaft({ length: 60 }), await linkToRaft({ length: 90 })].map((link) =>
+    pageWithNote(link, ''),
+  );
+  const lab = await labInFakePage();
+  const { branch } = lab.store.getState();
+  await openFileText(lab, SOURCES, pages.join('\n'), 'joined.html');
+  expect(lab.store.getState().problem?.detail).toContain('several scenarios');
+  expect(lab.store.getState().branch).toBe(branch);
+});
