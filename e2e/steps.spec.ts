@@ -132,6 +132,8 @@ const CHANGES: readonly (readonly [name: string, change: (lab: Lab) => Promise<v
       await lab.openRules('Settings');
       await lab.details.getByRole('switch', { name: /^Pre-vote/ }).click();
       await expect(lab.details.getByRole('switch', { name: /^Pre-vote/ })).toBeChecked();
+      // The switch moves at once, before the run has been replayed.
+      await lab.page.waitForFunction(() => window.lab.trace().scenario.config['preVote'] === true);
     },
   ],
 ];

@@ -7,7 +7,7 @@ import { Lab } from '#app/lab.ts';
 import { draftsOf } from '#app/screen/drafts.ts';
 import { keepPreferences, storedPreferences } from '#app/screen/preferences.ts';
 import { openFirstRun } from '#app/site/address/first-run.ts';
-import { completeChange } from '#app/site/address/history.ts';
+import { restoreEntry } from '#app/site/address/history.ts';
 import { parsePageAddress, type PagePath } from '#app/site/address/site-address.ts';
 import { subjectInAddress } from '#app/site/address/subject-in-address.ts';
 import { syncAddress } from '#app/site/address/sync-address.ts';
@@ -129,10 +129,16 @@ export class FakeTab {
     return this.go(1);
   }
 
-  /** Reloads at once, even if the page asks the user to stay. Returns the new lab. */
-  async reload(): Promise<Lab> {
+  /**
+   * Reloads even if the page asks the user to stay, and returns the new lab. The old page lives on for `loadingMs`. If it
+   * changes the address in that time, the new page gets the earlier address and no state, as in Chromium.
+   */
+  async reload(loadingMs = 0): Promise<Lab> {
     await this.asksBeforeLeaving();
+    const { url } = this.history.entry;
+    if (loadingMs > 0) await this.wait(loadingMs);
     await this.unload();
+    if (this.history.entry.url !== url) Object.assign(this.history.entry, { url, state: null });
     this.page = new FakePage();
     this.stubGlobals();
     return (await this.load(true)).lab;
@@ -165,7 +171,7 @@ export class FakeTab {
     this.running = { lab };
     lab.store.subscribe(() => this.page.noteActivity());
 
-    completeChange(draftsOf(lab), isReload);
+    restoreEntry(draftsOf(lab), isReload);
     const page = parsePageAddress(location.hash, PAGES, plugins);
     if (page !== null) lab.screen.store.setState({ page, dialog: page });
     const isOpened = await openFirstRun(lab, plugins, isReload);

@@ -10,7 +10,7 @@ import { draftsOf } from '#app/screen/drafts.ts';
 import { keepPreferences } from '#app/screen/preferences.ts';
 import { waitUntil } from '#app/screen/wait-until.ts';
 import { openFirstRun } from '#app/site/address/first-run.ts';
-import { completeChange } from '#app/site/address/history.ts';
+import { restoreEntry } from '#app/site/address/history.ts';
 import { syncAddress } from '#app/site/address/sync-address.ts';
 import type { LabState } from '#app/state.ts';
 import type { PluginSource } from '#model/plugin.ts';
@@ -44,7 +44,7 @@ export async function showLab(
 ): Promise<void> {
   const [navigation] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];
   const isReload = navigation?.type === 'reload';
-  completeChange(draftsOf(lab), isReload);
+  restoreEntry(draftsOf(lab), isReload);
   const { hash } = location;
   const { embedded } = lab.store.getState();
   let isRendered = false;

@@ -10,12 +10,12 @@ export const PACE_MS = 400;
 const PERIOD_MS = 5000;
 const MAX_AT_ONCE = 5;
 const DRAFT = 'address';
+const LAST_ENTRY = 'last-entry';
 
 /** A tool page's latest change of the address. The tab keeps it, because the user may leave or reload before it takes effect. */
 interface Change {
   readonly from: string;
   readonly to: { readonly hash: string; readonly state: object | null };
-  readonly isWritten: boolean;
 }
 
 let recent: readonly number[] = [];
@@ -52,12 +52,28 @@ export function delayOfEdit(now = Date.now()): number {
   return 0;
 }
 
-/** Call this before an address is read. A reload ignores what was written while it was loading. */
-export function completeChange(drafts: Drafts, isReload = false): void {
+/** Call this when the page is unloaded. */
+export function rememberEntry(drafts: Drafts): void {
+  drafts.set(LAST_ENTRY, { hash: location.hash || '#', state: history.state });
+}
+
+/**
+ * Call this when the page starts. If the address changed while a reload was loading, Chromium gives the new page the earlier
+ * address and no state.
+ */
+export function restoreEntry(drafts: Drafts, isReload: boolean): void {
+  const last = drafts.get<Change['to']>(LAST_ENTRY);
+  drafts.set(LAST_ENTRY, null);
+  if (isReload && last !== null && last.hash !== (location.hash || '#')) replaceEntry(last.hash, last.state);
+  completeChange(drafts);
+}
+
+/** Call this before an address is read. */
+export function completeChange(drafts: Drafts): void {
   const change = drafts.get<Change>(DRAFT);
   if (change?.from !== location.hash) return;
   drafts.set(DRAFT, null);
-  if (isReload || !change.isWritten) replaceEntry(change.to.hash, change.to.state);
+  replaceEntry(change.to.hash, change.to.state);
 }
 
 /** If the user returns to the address, `completeChange` makes up for it. */
@@ -68,11 +84,11 @@ export function cancelUpdate(): void {
 
 /** Replaces a tool page's history entry as soon as the browser's limit allows. */
 export function updateAddress(drafts: Drafts, hash: string, state: object = entryState()): void {
-  const change = { from: location.hash, to: { hash, state }, isWritten: false };
+  const change = { from: location.hash, to: { hash, state } };
   const finish = (): void => {
     waiting = null;
     if (location.hash !== change.from) return;
-    drafts.set(DRAFT, { ...change, isWritten: true });
+    drafts.set(DRAFT, null);
     replaceEntry(hash, state);
   };
   cancelUpdate();

@@ -89,6 +89,16 @@ test('a reload right after a burst of actions keeps them all', async () => {
   expect(scriptOf(await tab.reload())).toEqual(actions);
 });
 
+test('a slow reload keeps the place and Undo, although the address changes while it is loading', async () => {
+  const tab = await openRun();
+  await tab.lab.choose(parse('crash n1'));
+  await tab.wait();
+  tab.lab.seek(30);
+  const lab = await tab.reload(1_000);
+  expect(lab.store.getState()).toMatchObject({ cursor: 30, undoable: 1 });
+  expect(scriptOf(lab)).toEqual(['crash n1']);
+});
+
 test('edits and Undo add no entries to the browser’s history', async () => {
   const tab = await openRun();
   await tab.lab.choose(parse('crash n1'));
