@@ -266,13 +266,20 @@ describe('limits', () => {
 });
 
 test('a sweep raises the load until the servers are overloaded', { tags: 'slow' }, () => {
-  const scenario = loadedScenario({ loop: 'closed' }, '2s crash s1');
+  const scenario = loadedScenario({ loop: 'closed' });
   expect(sweepRates(loadedServer, scenario)).toEqual([5, 15, 25, 30, 35, 40, 42.5, 45, 47.5, 50, 55]);
   const [calm, busy, over] = runToEnd(sweeping(loadedServer, scenario, [10, 40, 100], { until: 10_000 }));
   expect([calm, busy, over].map((point) => point!.overloaded)).toEqual([false, false, true]);
   expect(busy!.latency!.mean).toBeGreaterThan(calm!.latency!.mean);
   expect([calm!.errors, Math.round(over!.throughput / 5)]).toEqual([0, 10]);
   expect(() => sweeping(loadedServer, scenario, [10, 20_000], { until: 1_000 }).next()).toThrow('above the limit');
+});
+
+test('a sweep keeps the plan’s faults', () => {
+  const scenario = loadedScenario({}, '2s crash s1');
+  const [point] = runToEnd(sweeping(loadedServer, scenario, [10], { until: 10_000, warmUp: 0 }));
+  // The server answers for a fifth of the time.
+  expect(point!.throughput).toBeCloseTo(2, 0);
 });
 
 test('the measurement imports no protocol, and only the theory knows about service times', () => {

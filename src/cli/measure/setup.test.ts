@@ -18,5 +18,8 @@ test('an old recording is measured with the current code, and the link of an old
   const { fragment } = await encodeLink(store, (await readFile(plugins, files['run.json'])).shared!);
   expect(await uncorrectedOf('run.json')).toBeUndefined();
   expect(await uncorrectedOf(`#${fragment}`)).toBeUndefined();
-  expect(await uncorrectedOf(`#${fragment}&from=0&for=500`)).toEqual(['serve-queue-after-pause']);
+  expect(await uncorrectedOf(`#${fragment}&from=0&for=500`)).toEqual([
+    'serve-queue-after-pause',
+    'choose-ready-client',
+  ]);
 });

@@ -17,6 +17,7 @@ import type { Round } from '#model/story/story.ts';
 import type { World } from '#model/world.ts';
 import { plugins } from '#protocols/index.ts';
 import { goTo, idleLab, settled } from '#testing/app/idle-lab.ts';
+import { reloadedLab } from '#testing/app/reloaded-lab.ts';
 import { sample } from '#testing/vitest/sample.ts';
 import { finaleOf, tryThis } from './experiments.ts';
 import { headlineMistakes } from './headline.ts';
@@ -102,12 +103,12 @@ describe.each(STORIES)('in the %s story %s', async (protocol, id) => {
       `${node} has crashed, and its ${/Its (.*) still in flight/.exec(round.text)![1]} lost.`,
     );
 
-    const reloaded = await idleLab(story.branch.plugin, scenario, 1);
-    await openFragment(reloaded, plugins, `#${(await linkTo(lab)).fragment}`, true);
-    expect(worldOf(reloaded)).toEqual(world);
-    expect(await roundOn(reloaded)).toEqual(loss);
+    const linked = await idleLab(story.branch.plugin, scenario, 1);
+    await openFragment(linked, plugins, `#${(await linkTo(lab)).fragment}`, true);
+    expect(worldOf(linked)).toEqual(world);
+    expect(await roundOn(linked)).toEqual(loss);
+    expect(await undo(await reloadedLab(lab))).toEqual(crashed);
     expect(await undo(lab)).toEqual(crashed);
-    expect(await undo(reloaded)).toEqual(crashed);
 
     const { click, lost } = crashAndLose(story, stop, node);
     expect(inspect(click)).toEqual([]);

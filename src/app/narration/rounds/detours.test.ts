@@ -27,6 +27,7 @@ import twoPhase from '#protocols/two-phase/index.ts';
 import zab from '#protocols/zab/index.ts';
 import { STORIES } from '#testing/clicks/inspect.ts';
 import { goTo, idleLab, settled } from '#testing/app/idle-lab.ts';
+import { reloadedLab } from '#testing/app/reloaded-lab.ts';
 import { presetOf } from '#testing/runs/scenario-run.ts';
 import { tell } from '#testing/narration/story.ts';
 import { readingOf } from './stops.ts';
@@ -285,11 +286,12 @@ describe('a link', () => {
     expect((await readingOf(branch, 'en')).action(branch, cursor)).toBe('n1 receives RequestVote from n3.');
   });
 
-  test('to the user’s own run is not called shared, and each click can be undone', async () => {
+  test('to the user’s own run is not called shared, and each click can be undone after a reload', async () => {
     const lab = await open(raft, FIRST, 550);
     await act(lab, 'crash n1');
     await click(lab, 'n3', 'write');
-    const other = await reopen(lab, true);
+    expect(arrivalOf(await reopen(lab, true)).getState()).toBeNull();
+    const other = await reloadedLab(lab);
     expect(arrivalOf(other).getState()).toBeNull();
     expect([other.trace().script.length, other.store.getState().undoable]).toEqual([3, 2]);
     other.undo();

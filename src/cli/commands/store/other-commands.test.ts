@@ -15,7 +15,7 @@ test('compare explains why a smaller protocol cannot take the store’s servers'
 });
 
 test.each(['store', 'file-store'])('run %s warns that it ignores --servers', async (protocol) => {
-  expect((await call(`run ${protocol} --servers 5 --until 10ms`)).err).toContain('--servers is ignored');
+  expect((await call(`run ${protocol} --servers 5 --until 10ms`)).err).toContain('--servers has no effect here');
 });
 
 test('run uses the chosen log’s word for an epoch, and check says how to check the run', async () => {

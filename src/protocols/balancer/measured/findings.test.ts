@@ -17,8 +17,12 @@ const POOL = 'server 10.0.0.1:80; server 10.0.0.2:80;';
 const nginx = (upstream: string, location = ''): string =>
   `upstream app { ${upstream} } location / { proxy_pass http://app; ${location} }`;
 
+/** It leaves out the defaults, because the library warns of each given setting that has no effect. */
 function withFile(text: string, options: MeasureOptions): MeasureOptions {
-  return { ...options, settings: { ...balancerSettings(readConfig(text).pools[0]!.pool), ...options.settings } };
+  const changed = Object.entries(balancerSettings(readConfig(text).pools[0]!.pool)).filter(
+    ([key, value]) => plugin.protocol.settings.find((setting) => setting.key === key)!.value !== value,
+  );
+  return { ...options, settings: { ...Object.fromEntries(changed), ...options.settings } };
 }
 
 const measure = (text: string, options: MeasureOptions): MeasureResult =>
