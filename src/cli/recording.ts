@@ -27,6 +27,8 @@ export interface Recording extends Whole {
   /** The times of the event at which it opens, and of its last one. */
   readonly opensAt: Millis;
   readonly endsAt: Millis;
+  /** Set if it is another size of a saved run, and lacks some of that run's steps. */
+  readonly losesActions?: boolean;
 }
 
 /** Returns undefined for a scenario without events. */

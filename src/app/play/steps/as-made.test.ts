@@ -16,7 +16,7 @@ import { sendTyped } from '#app/play/requests/send.ts';
 import { controllerOf } from '#app/play/stepping/controller.ts';
 import { nextRound } from '#app/play/stepping/step-round.ts';
 import { dropsOf, messagesFrom } from '#app/run/last-messages.ts';
-import { writeFile } from '#app/share/file.ts';
+import { readFile, writeFile } from '#app/share/file.ts';
 import { assemble } from '#app/share/scenario.ts';
 import { sharedRun } from '#app/site/address/address.ts';
 import { openFileText } from '#app/site/address/open-file.ts';
@@ -99,6 +99,25 @@ describe('sizes', () => {
     expect(listedRows(lab).join()).not.toMatch(/n[45]/);
     await trySizes(lab, [1, 3]);
     expect([scriptOf(lab), listedRows(lab), lab.store.getState().time]).toEqual([script, rows, 3_000]);
+  });
+
+  test('on the command line start from the stored steps too', async () => {
+    const lab = await replaceLeader();
+    const first = lab.trace();
+    await trySizes(lab, [5]);
+    const five = lab.trace();
+    await trySizes(lab, [1]);
+    const files = { 'one.json': writeFile(raft, sharedRun(lab)), 'five.json': '', 'three.json': '' };
+    const resize = async (from: string, size: number, to: keyof typeof files) => {
+      const { code, err } = await commandLine(`run ${from} --servers ${size} --save ${to}`, { plugins, files });
+      expect([code, err]).toEqual([0, expect.stringContaining('this is a new run')]);
+      return (await readFile(plugins, files[to])).shared!.trace;
+    };
+    expect(await resize('one.json', 5, 'five.json')).toMatchObject({ scenario: five.scenario, script: five.script });
+    expect(await resize('five.json', 3, 'three.json')).toMatchObject({
+      scenario: first.scenario,
+      script: first.script,
+    });
   });
 
   test('keep the two participants that the user has chosen', async () => {
