@@ -52,7 +52,7 @@ export function borrowedAfter(
   return { node, to, from: isAway ? borrowed!.from : scenario.servers.filter((id) => !isCut(world, node, id)) };
 }
 
-/** Whether the line decides anew where the client is. `isolate n1` lists it only as one of the other nodes. */
+/** Whether the line decides again where the client is. `isolate n1` lists it only as one of the other nodes. */
 function placesClient(line: Choice, client: NodeId): boolean {
   if (line.type === 'partition') return !line.keepsCuts || line.groups.some((group) => group.join() === client);
   return line.type === 'heal' || ((line.type === 'client' || line.type === 'cut') && nodesOf(line).includes(client));

@@ -47,7 +47,7 @@ test.each(['26.0.0', '28.0.0'])('the lab and its dependencies accept Node %s', (
   expect(refusing).toEqual([]);
 });
 
-test('a Node that cannot run TypeScript is told what the sources need', { tags: 'slow' }, () => {
+test('a Node that cannot run TypeScript gets a message about what the sources need', { tags: 'slow' }, () => {
   const command = ['--no-strip-types', 'src/setup/run.mjs', 'src/cli/main.ts', 'help'];
   const { status, stderr } = spawnSync(process.execPath, command, { cwd: root, encoding: 'utf8' });
   expect([status, stderr]).toEqual([2, expect.stringMatching(/^.* need a Node that runs TypeScript.*nodejs.org.\n$/)]);
