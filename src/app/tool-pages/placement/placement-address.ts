@@ -20,6 +20,8 @@ import { enterExercise } from './typed-exercise.ts';
 /** Saved links have no slash. */
 const OWN_ADDRESS = /^#\/?placement\/?(?:\?(.*))?$/s;
 
+const hasLessonAddress = (): boolean => /[#&]lesson=/.test(location.hash);
+
 /** Returns the fragment of the link to the plan on screen. An exercise that cannot be read is linked as it was typed. */
 export async function placementLink(): Promise<string> {
   const draft = currentDraft(placement.getState());
@@ -61,11 +63,17 @@ export function followPlacement(language: Language, drafts = new Drafts(true), w
     written = entry.hash;
     updateAddress(drafts, entry.hash, { ...entry.state, ...work?.names });
   };
+  // After the lesson, the user explores its plan. Its keys are not the user's own, so the address can hold them.
+  const leaveLesson = async (): Promise<void> => {
+    if (work === undefined) return;
+    work.open();
+    written = await placementLink();
+    if (!isStopped) updateAddress(drafts, written, work.names);
+  };
   const read = async (): Promise<void> => {
     const query = OWN_ADDRESS.exec(location.hash)?.[1];
     if (location.hash === written) return;
-    // After the lesson, the user explores its plan.
-    if (query === undefined) return /[#&]lesson=/.test(location.hash) ? work?.open() : work?.begin();
+    if (query === undefined) return hasLessonAddress() ? leaveLesson() : work?.begin();
     written = location.hash;
     if (work !== undefined && (await work.resume())) return;
     const parameters = new URLSearchParams(query);
@@ -81,7 +89,7 @@ export function followPlacement(language: Language, drafts = new Drafts(true), w
   };
   const onHash = (): void => void (OWN_ADDRESS.test(location.hash) && read());
   const isTyping = (): boolean => globalThis.document?.activeElement?.matches('textarea, input') === true;
-  const stopWork = work?.follow(isTyping, () => void write());
+  const stopWork = work?.follow(isTyping, () => void (hasLessonAddress() || write()));
   const stop = placement.subscribe((state, before) => {
     if ((['plan', 'draft', 'at', 'follow'] as const).some((part) => state[part] !== before[part])) void write();
   });

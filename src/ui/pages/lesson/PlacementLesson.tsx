@@ -10,7 +10,6 @@ import { placementLesson, placementLessonLink, type PlacementLessonState } from 
 import type { AnsweredQuestion } from '#app/learn/course/prepare.ts';
 import { recordProgress } from '#app/learn/course/progress.ts';
 import { courseStrings } from '#app/learn/course/strings/en.ts';
-import { placementLink } from '#app/tool-pages/placement/placement-address.ts';
 import { openPlan, placement } from '#app/tool-pages/placement/placement-store.ts';
 import { replaceEntry } from '#app/site/address/history.ts';
 import { Choices } from '#ui/run/guide/Choices.tsx';
@@ -27,16 +26,14 @@ import { lessonStrings } from './strings/en.ts';
 
 const BEFORE_JOINING = { ...LESSON_PLAN, changes: [] };
 
-/** Keeps the lesson in the address, so that it survives a reload. Returns a function that closes the lesson. */
-function useLessonAddress({ lesson, step, answer }: PlacementLessonState): () => void {
+const close = (): void => placementLesson.setState(null, true);
+
+/** Keeps the lesson in the address, so that it survives a reload. */
+function useLessonAddress({ lesson, step, answer }: PlacementLessonState): void {
   const embedded = useLabState((state) => state.embedded);
   useEffect(() => {
     if (!embedded) replaceEntry(`#${placementLessonLink({ lesson, step, answer })}`, null);
   }, [lesson, step, answer, embedded]);
-  return () => {
-    placementLesson.setState(null, true);
-    if (!embedded) void placementLink().then((hash) => replaceEntry(hash, null));
-  };
 }
 
 export function PlacementLesson({ lesson, step, answer }: PlacementLessonState) {
@@ -45,7 +42,7 @@ export function PlacementLesson({ lesson, step, answer }: PlacementLessonState) 
   const language = useLabState((state) => state.language);
   const question = useMemo(() => placementKey(language), [language]);
   const measured = movedOnScreen(useStore(placement, (state) => state.answer));
-  const close = useLessonAddress({ lesson, step, answer });
+  useLessonAddress({ lesson, step, answer });
   // A link can open the lesson at any step.
   useEffect(() => openPlan(placementLesson.getState()?.step === 'result' ? LESSON_PLAN : BEFORE_JOINING), [lesson]);
   const again = (): void => {
