@@ -17,5 +17,5 @@ export const isPrivate = (config: Scenario['config']): boolean => namesIn(config
 /** Whether the value has a private name that these settings no longer have. */
 export function hasRemovedName(value: unknown, config: Scenario['config']): boolean {
   const removed = [...names].filter((name) => !namesIn(config).includes(name));
-  return removed.length > 0 && removed.some((name) => JSON.stringify(value).includes(name));
+  return removed.some((name) => JSON.stringify(value).includes(name));
 }
