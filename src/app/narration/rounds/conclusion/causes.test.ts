@@ -84,6 +84,14 @@ describe('a request that fails for lack of a majority says so in the headline', 
     expect(await headlineOf(subject, plan)).toContain(headline);
   });
 
+  test.each(['raft', 'zab', 'multi-paxos'])('in %s, if the leader is left alone with the write', async (subject) => {
+    const plan = '2s crash follower; 2s crash follower; 2s write x = 2 on leader';
+    const { ending } = await tellPlan(`${subject} --servers 3`, plan);
+    expect(ending.text).toContain('a majority is 2 of 3');
+    // This sentence is the headline when the user has asked whether the write can commit.
+    expect(sentencesOf(ending).join(' ').replaceAll(/n\d/g, 'n')).toContain(`stuck in the log of n: ${ONE_OF_THREE}`);
+  });
+
   test('which covers every subject that has a majority', () => {
     const withoutMajority = ['multi-primary', 'ring', 'recovery', 'balancer', 'redis-lock', 'row-lock', 'skeleton'];
     const covered = new Set([...CASES.map(([subject]) => subject.split(' ')[0]), ...withoutMajority]);

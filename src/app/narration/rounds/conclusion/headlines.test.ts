@@ -246,7 +246,7 @@ test.each([
   [
     'raft/election-and-write',
     ['crash n3', 'request c1>n1 put x 2'],
-    `${SENT_ON} down. c1 got no result, and did not retry`,
+    `${SENT_ON} down. c1 got no result, and gave up`,
   ],
   ['zab/epoch-and-write', ['partition n3 | n1,n2,c1', 'request c1>n1 put x 2'], `${SENT_ON} out of reach.`],
   ['raft/election-and-write', ['cut n1-n3'], 'Earlier, new elections deposed 2 leaders in a row.'],

@@ -22,7 +22,7 @@ const CASES: readonly (readonly [title: string, plan: readonly string[], WriteFa
     'lacks a majority',
     ['3s partition n3,c1 | n1 | n2', '3s request c1>n3 put x 2'],
     'open',
-    /^x = 2 is still open: not committed, but in the log of n3\./,
+    /^x = 2 is stuck in the log of n3: no server could reach a majority\./,
   ],
   [
     'is left behind with its leader',

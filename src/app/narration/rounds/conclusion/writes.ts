@@ -112,7 +112,8 @@ function withMissingMajority(
   const missing = isUnaccepted || status.isUnexplained ? findMissingMajority(end, summary, operation) : null;
   if (missing === null) return status;
   const strings = conclusionStrings[voice.language];
-  const start = isUnaccepted ? strings.unaccepted : status.say;
+  const stuck = (writes: readonly string[]): string => strings.stuckInLogs(writes, status.servers);
+  const start = isUnaccepted ? strings.unaccepted : status.fate === 'open' ? stuck : status.say;
   return { ...status, say: (writes) => strings.withoutMajority(start(writes), missing) };
 }
 

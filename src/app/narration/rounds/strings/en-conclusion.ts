@@ -126,8 +126,10 @@ const en = {
     `${writesDo(writes, 'was', 'were')} never received by ${obstacle === null ? 'any server' : which(obstacle)}`,
   neverAccepted: (writes: Writes, end: DeadEnd | null) =>
     `${writesDo(writes, 'was', 'were')} never accepted${end === null ? ' by any server' : `: ${deadEndText(end)}`}`,
-  /** The next two begin a sentence that `withoutMajority` continues. */
+  /** The next three begin a sentence that `withoutMajority` continues. */
   unaccepted: (writes: Writes) => `${writesDo(writes, 'was', 'were')} never accepted`,
+  stuckInLogs: (writes: Writes, holders: Nodes) =>
+    `${writesDo(writes, 'is', 'are')} stuck in the ${holders.length === 1 ? 'log' : 'logs'} of ${nodeList(holders)}`,
   unserved: (client: NodeId, command: string, hasFailed: boolean) =>
     `${client}’s ${requestText(command)} ${hasFailed ? 'failed' : 'got no result'}`,
   withoutMajority: (start: string, missing: MissingMajority) => `${start}: ${missingMajorityText(missing)}`,
@@ -154,7 +156,7 @@ const en = {
     failed: (clients: Nodes) => `${nodeList(clients)} saw the request fail.`,
     unaware: (clients: Nodes) => `${nodeList(clients)} got no result.`,
     abandoned: (clients: Nodes) =>
-      `${nodeList(clients)} got no result, and did not retry, because that could apply a write twice.`,
+      `${nodeList(clients)} got no result, and gave up, because another try could apply a write twice.`,
     waiting: (clients: Nodes) => `${does(clients, 'is', 'are')} still waiting.`,
   },
   otherWrites: (counts: readonly (readonly [WriteFate, number])[]) =>

@@ -99,7 +99,12 @@ export function decideFates<S, M, D>(
       case 'safe':
         return { fate: 'open', servers, say: initialEntryStrings[language].safeWrites };
       case 'proposed':
-        return { fate: 'open', servers, say: explainUncommitted(end, servers, write.isUnsynced, language) };
+        return {
+          fate: 'open',
+          servers,
+          say: explainUncommitted(end, servers, write.isUnsynced, language),
+          isUnexplained: servers.length > 0 && end.outlook.some(({ isHalt }) => isHalt),
+        };
       case 'skipped':
         return { fate: 'lost', servers, say: write.say };
       case 'unknown':
