@@ -243,11 +243,7 @@ test('a ring write that misses its quorum says so before it says where the copie
 const SENT_ON = 'x = 2 was never accepted: the request was sent on to n3, which was';
 
 test.each([
-  [
-    'raft/election-and-write',
-    ['crash n3', 'request c1>n1 put x 2'],
-    `${SENT_ON} down. c1 got no result, and gave up`,
-  ],
+  ['raft/election-and-write', ['crash n3', 'request c1>n1 put x 2'], `${SENT_ON} down. c1 got no result, and gave up`],
   ['zab/epoch-and-write', ['partition n3 | n1,n2,c1', 'request c1>n1 put x 2'], `${SENT_ON} out of reach.`],
   ['raft/election-and-write', ['cut n1-n3'], 'Earlier, new elections deposed 2 leaders in a row.'],
   [
