@@ -64,7 +64,7 @@ export function rememberEntry(drafts: Drafts): void {
 export function restoreEntry(drafts: Drafts, isReload: boolean): void {
   const last = drafts.get<Change['to']>(LAST_ENTRY);
   drafts.set(LAST_ENTRY, null);
-  if (isReload && last !== null && last.hash !== (location.hash || '#')) replaceEntry(last.hash, last.state);
+  if (isReload && last !== null && history.state === null) replaceEntry(last.hash, last.state);
   completeChange(drafts);
 }
 
