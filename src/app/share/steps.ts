@@ -38,7 +38,10 @@ export interface Outcome {
 /** A step in the cluster in which it was made, with its outcome there. Only an edit of the steps changes it. */
 export interface MadeStep extends Outcome {
   readonly at: Millis;
-  /** Choices such as `crash leader`, or the buttons `heal all`, `isolate n3`, `reconnect n3` and `lose messages n3`. */
+  /**
+   * Choices such as `crash leader`, or the buttons `heal all`, `isolate n3`, `reconnect n3` and `lose messages n3`. A step
+   * on a site names it, as in `crash zone:Dublin`, so a button must pass that one choice to `Lab.choose` unresolved.
+   */
   readonly lines: readonly string[];
   /** It gives the names and the time their meaning. It is absent for the start's cluster. */
   readonly cluster?: Cluster | undefined;
