@@ -122,10 +122,9 @@ describe('names with a hyphen', () => {
     expect(await commandLine(['replay', link], { plugins })).toMatchObject({ err: '', code: 0 });
   });
 
-  test('need double quotes in the list of standbys, and a digit after the hyphen', async () => {
+  test('need double quotes in the list of standbys', async () => {
     expect((await run('primary-backup', ['synchronous_standby_names=pg-1'], '', ...SERVERS)).err).toContain(
       'write "pg-1"',
     );
-    expect((await run('primary-backup', [], '', '--servers', 'pg-a,pg-b')).err).toContain('a digit must follow each -');
   });
 });

@@ -3,7 +3,7 @@ import { completeSettings, envOf } from '#kernel/initial-world.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { TextError, type Sentence } from '#model/sentence.ts';
 import type { Scenario } from '#model/trace.ts';
-import { assemble, type Assembled, type ScenarioParts } from './scenario.ts';
+import { assemble, newNameErrors, type Assembled, type ScenarioParts } from './scenario.ts';
 
 interface Setup {
   readonly plugin: ProtocolPlugin;
@@ -25,7 +25,8 @@ export function startProblem({ plugin: { protocol, planProblem }, scenario }: Se
 
 /** Like `assemble`, for a scenario that the user is setting up now. */
 export function assembleNew(plugin: ProtocolPlugin, parts: ScenarioParts): Assembled {
-  const assembled = assemble(plugin, parts);
-  const detail = assembled.loadErrors.length === 0 ? startProblem({ plugin, scenario: assembled.scenario }) : null;
-  return detail === null ? assembled : { ...assembled, loadErrors: [{ kind: 'impossible-settings', detail }] };
+  const { scenario, loadErrors: others } = assemble(plugin, parts);
+  const loadErrors = [...newNameErrors(scenario), ...others];
+  const detail = loadErrors.length === 0 ? startProblem({ plugin, scenario }) : null;
+  return { scenario, loadErrors: detail === null ? loadErrors : [{ kind: 'impossible-settings', detail }] };
 }

@@ -32,8 +32,8 @@ export type LoadError =
       readonly min: number;
       readonly max: number;
     }
-  | Each<'bad-name' | 'reserved-name' | 'taken-name', { readonly name: string }>
-  | { readonly kind: 'bad-latency'; readonly detail: Sentence }
+  | { readonly kind: 'taken-name'; readonly name: string }
+  | Each<'bad-name' | 'bad-latency', { readonly detail: Sentence }>
   /** None of the clusters that random tests use can work with these settings. */
   | { readonly kind: 'unfit-settings'; readonly detail: Sentence }
   /** Each setting is valid, but a server cannot start with all of them in this cluster. */

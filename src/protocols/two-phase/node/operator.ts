@@ -33,7 +33,7 @@ export function isHeuristic(command: Plain): command is HeuristicCommand {
 /** Parses `heuristic abort` or `heuristic n3 commit c1.3`. Returns null for any other command. */
 export function heuristicIn(text: string): HeuristicCommand | null {
   const [, node = null, decision, tid = null] =
-    /^\s*heuristic(?:\s+([A-Za-z][\w-]*))?\s+(commit|abort)(?:\s+(\S+))?\s*$/.exec(text) ?? [];
+    /^\s*heuristic(?:\s+(\S+))?\s+(commit|abort)(?:\s+(\S+))?\s*$/.exec(text) ?? [];
   return decision === undefined ? null : { op: 'heuristic', node, decision: decision as Decision, tid };
 }
 
