@@ -9,11 +9,15 @@ import { contactsOf, isCut } from '#model/reach.ts';
 import type { Scenario } from '#model/trace.ts';
 import { linkId, type World } from '#model/world.ts';
 
-/** The best-connected server on the side from which this client was borrowed. Undefined unless the client is still away. */
-export function homeOf({ servers }: Scenario, world: World, client: NodeId): NodeId | undefined {
+/**
+ * The best-connected server on the side from which this client was borrowed, in its own site if possible. It is
+ * undefined unless the client is still away.
+ */
+export function homeOf({ servers, sites }: Scenario, world: World, client: NodeId): NodeId | undefined {
   if (world.borrowed?.node !== client) return undefined;
   const reach = (id: NodeId): number => contactsOf(world, id, servers).length;
-  const [home] = world.borrowed.from.toSorted((a, b) => reach(b) - reach(a));
+  const isLocal = (id: NodeId): number => Number(sites?.of[id] === sites?.of[client]);
+  const [home] = world.borrowed.from.toSorted((a, b) => isLocal(b) - isLocal(a) || reach(b) - reach(a));
   return home !== undefined && isCut(world, client, home) ? home : undefined;
 }
 

@@ -29,6 +29,7 @@ import { MULTI_PAXOS_CORRECTIONS } from './node/corrections.ts';
 
 export const multiPaxos: Protocol<State, Message, Durable> = protocolOf({
   name: 'multi-paxos',
+  takesSites: true,
   corrections: MULTI_PAXOS_CORRECTIONS,
   settings: MULTI_PAXOS_SETTINGS,
   server: {

@@ -15,6 +15,7 @@ import { paxosError } from './strings/errors.ts';
 
 export const paxos: Protocol<State, Message, Durable> = protocolOf({
   name: 'paxos',
+  takesSites: true,
   corrections: PAXOS_CORRECTIONS,
   settings: PAXOS_SETTINGS,
   server: { boot: bootServer, step: stepServer, leads: (state) => (leads(state) ? state.ballot : null) },

@@ -19,6 +19,7 @@ import { inputError } from './strings/errors.ts';
 
 export const twoPhase: Protocol<State, Message, Durable> = protocolOf({
   name: 'two-phase',
+  takesSites: true,
   settings: TWO_PHASE_SETTINGS,
   corrections: TWO_PHASE_CORRECTIONS,
   server: {

@@ -11,12 +11,11 @@ import {
 import { problemIn } from '#app/share/scenario.ts';
 import { buttonOf, choiceFor } from '#app/share/step-lines.ts';
 import { nodesOf } from '#model/choice-nodes.ts';
-import type { Choice, ChoiceOf } from '#model/choice.ts';
+import { ALL_WRITES, type Choice, type ChoiceOf } from '#model/choice.ts';
 import { withPlannedClients } from '#model/clients.ts';
 import { printLinks } from '#model/link-text.ts';
 import { UnknownActionError } from '#model/plan-syntax-error.ts';
 import {
-  ALL_WRITES,
   beginsPhrase,
   requireOneRequest,
   requireValue,
@@ -96,7 +95,7 @@ export function exampleActions(branch: Branch): readonly string[] {
 function printFault(choice: Choice): string {
   const button = buttonOf(choice);
   if (button !== null) return `${button.verb} ${button.node}`;
-  if (choice.type === 'crash' && choice.lose === ALL_WRITES) return `power failure ${choice.node}`;
+  if (choice.type === 'crash' && choice.lose === ALL_WRITES && !choice.silent) return `power failure ${choice.node}`;
   if (choice.type === 'backup') return `back up ${choice.node}`;
   if (choice.type === 'mend')
     return choice.keepsCuts

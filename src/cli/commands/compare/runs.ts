@@ -35,7 +35,7 @@ export const COMPARE_FLAGS = {
   scenario: {
     ...RUN_FLAGS.scenario,
     about:
-      'works as in run and applies to both runs, as do --servers, --clients, --seed, --latency, --loss, --duplication and --reorder',
+      'works as in run and applies to both runs, as do --servers, --clients, --round-trips, --seed, --latency, --loss, --duplication and --reorder',
   },
   ...hideFlags({ ...CLUSTER_FLAGS, ...NETWORK_FLAGS }),
   off: {
