@@ -2,16 +2,17 @@
  * What a reload, Back, a second tab and failing storage do to a handout.
  * @module-tag slow
  */
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import type { Lab } from '#app/lab.ts';
 import { changeSteps } from '#app/play/compare/change-run.ts';
 import { resizeRun } from '#app/play/compare/resize-run.ts';
 import { isWriting } from '#app/play/handout.ts';
-import { startWriting, writeHere } from '#app/play/remarks/author.ts';
+import { addRun, startWriting, writeHere } from '#app/play/remarks/author.ts';
 import { listDrafts } from '#app/play/remarks/drafts.ts';
 import { remarkOnScreen } from '#app/play/remarks/on-screen.ts';
 import { backToRemarks, goOn, goToRun } from '#app/play/remarks/reader.ts';
 import { stepsOf } from '#app/play/repeat/step-list.ts';
+import { controllerOf } from '#app/play/stepping/controller.ts';
 import { NEWEST_FORMAT } from '#app/share/format.ts';
 import { printRemark } from '#app/share/remark-lines.ts';
 import { Rng } from '#base/rng.ts';
@@ -55,6 +56,18 @@ test('a reload keeps the text, the action and the place that the address did not
   expect([isWriting(lab), remarkOnScreen(lab), lab.store.getState().branch.script.length]).toEqual([true, 'New.', 1]);
   writeHere(lab, 'Newer.');
   expect(listDrafts()).toHaveLength(1);
+});
+
+test('a reload keeps what the author did in a run whose guide was still loading', async () => {
+  const tab = await write('First.');
+  vi.spyOn(controllerOf(tab.lab), 'whileLoading').mockImplementation((open) =>
+    open().then(() => new Promise(() => {})),
+  );
+  await tab.visit('#/raft/figure-8');
+  addRun(tab.lab);
+  writeHere(tab.lab, 'Second.');
+  const lab = await tab.reload();
+  expect([lab.store.getState().branch.scenario.servers.length, remarkOnScreen(lab)]).toEqual([5, 'Second.']);
 });
 
 test('after a reload, Undo of a deleted step returns the remarks to their moments', async () => {
