@@ -9,6 +9,7 @@ const WITHOUT: { readonly [F in NodeField]: (value: Value<F>, gone: NodeId) => V
   node: (id, gone) => (id === gone ? null : id),
   to: (id, gone) => (id === gone ? null : id),
   packet: (id, gone) => (endsOf(id).includes(gone) ? null : id),
+  before: (input, gone) => (endsOf(input).includes(gone) ? null : input),
   links: (links, gone) =>
     atLeast(
       1,

@@ -43,7 +43,7 @@ const REPAIRS: readonly Rewrite[] = [
   [/^hold /, 'release '],
   [/^isolate /, 'reconnect '],
   [/^partition .*/, 'heal'],
-  [/^((?:slow|lossy) \S+) .*/, '$1 off'],
+  [/^((?:slow disk|slow|lossy) \S+) .*/, '$1 off'],
   [/^(loss|duplication) .*/, '$1 0%'],
 ];
 

@@ -44,6 +44,9 @@ export const MISSES: Table<Miss> = {
   'no-plan-line': {},
   'no-client': {},
   'no-member': {},
+  'no-slow-disk': { why: v.picklist(['no-disks', 'disk-command', 'unsupported']), node: Name },
+  'waits-for-disk': { node: Name },
+  'no-sync': { node: Name },
 };
 
 export const NOTES: Table<StepNote> = {

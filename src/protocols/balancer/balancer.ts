@@ -27,6 +27,7 @@ export const balancer: Protocol<State, Message, Durable> = {
   name: 'balancer',
   settings: BALANCER_SETTINGS,
   corrections: { ...connectionCorrections(connections), ...PROXY_CORRECTIONS, ...ROUTING_CORRECTIONS },
+  refusesSlowDisk: 'no-disks',
   usesSeed: true,
   limits: { servers: 1 + MAX_BALANCERS + MAX_RUN_SERVERS, clients: 5, inbox: LOAD_LIMITS.inbox },
   nodes: (config) => ({ servers: nodesFor(config) }),

@@ -54,6 +54,7 @@ export const primaryBackup: Protocol<State, Message, Durable> = protocolOf({
   settings: SETTINGS,
   addsClients: true,
   usesRestartId: true,
+  backgroundTimers: ['fsync'],
   unmodelled: UNMODELLED,
   server: {
     boot: (env, disk: ServerDurable | null, clock) => bootServer(env, disk, clock, STANDALONE),

@@ -99,6 +99,7 @@ export const store: Protocol<State, Message, Durable> = {
       ...PROXY_CORRECTIONS,
     },
     settings: STORE_SETTINGS,
+    refusesSlowDisk: 'disk-command',
     usesSeed: true,
     usesRestartId: true,
     // `checkSettings` applies the real limit on nodes, and explains it.

@@ -69,7 +69,7 @@ function withPartners(choice: Choice, cast: Cast): Choice {
 }
 
 function isRepair(choice: Choice): boolean {
-  if (choice.type === 'slow') return choice.latency === null;
+  if (choice.type === 'slow' || choice.type === 'slowDisk') return choice.latency === null;
   return choice.type === 'lossy' ? choice.loss === null : CATEGORY[choice.type] === 'repair';
 }
 
