@@ -10,6 +10,7 @@ import type { RandomTest, RandomTests } from '#model/random-test.ts';
 import type { Millis, Plain } from '#model/protocol.ts';
 import type { Planned, Scenario } from '#model/trace.ts';
 import { linkId } from '#model/world.ts';
+import { inRandomSites } from './random-sites.ts';
 import { settingsError } from './settings-error.ts';
 import { FAULTS, type VariationDraft, type Fault } from './variation.ts';
 
@@ -38,6 +39,8 @@ export interface Shape {
   /** The mean virtual time between faults. */
   readonly every?: Millis;
   readonly settings?: { readonly [key: string]: Plain };
+  /** Spreads each cluster over random sites, which also fail. The protocol must take sites. */
+  readonly sites?: true;
   /** Sorted by time. Faults and client requests start after it ends. */
   readonly plan?: readonly Planned[];
 }
@@ -46,7 +49,8 @@ export function shaped(plugin: ProtocolPlugin, randomTests: RandomTests, shape: 
   const { faults, every, plan = [] } = shape;
   return (seed, off) => {
     const own = fitting(plugin, randomTests, shape, seed, off);
-    return after(plan, faults === undefined && every === undefined ? own : withFaults(plugin, own, seed, shape));
+    const test = faults === undefined && every === undefined ? own : withFaults(plugin, own, seed, shape);
+    return after(plan, shape.sites ? inRandomSites(plugin.protocol, test, seed) : test);
   };
 }
 

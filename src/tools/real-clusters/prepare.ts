@@ -74,6 +74,7 @@ function findProblems(system: System, scenario: Scenario, until: Millis): readon
   if (off.length > 0) problems.push(`rules cannot be switched off (${off.join(', ')})`);
   if (Object.keys(disks).length > 0) problems.push('starting disks are not supported');
   if (network.loss > 0 || network.duplicate > 0) problems.push('loss and duplication are not supported');
+  if (scenario.sites !== undefined) problems.push('sites are not supported');
   if (network.latency[1] > Number(config[system.timeUnit]) / 4)
     problems.push(`the real network has no delay, so the latency must be at most a quarter of ${system.timeUnit}`);
   return problems;

@@ -12,6 +12,7 @@ const PINNED_SETTINGS: { readonly [protocol: string]: Scenario['config'] } = { s
 export interface Stage {
   readonly isDeep: boolean;
   readonly settings?: Scenario['config'];
+  readonly sites?: true;
 }
 
 interface SoakFailure {
@@ -29,19 +30,20 @@ export async function listStages(plugin: ProtocolPlugin): Promise<readonly Stage
   const hasDeep = (await plugin.randomTests()).deep !== undefined;
   const stages = (hasDeep ? [false, true] : [false]).map((isDeep): Stage => ({ isDeep }));
   const settings = PINNED_SETTINGS[plugin.protocol.name];
-  return settings === undefined ? stages : [...stages, ...stages.map((stage) => ({ ...stage, settings }))];
+  const pinned = settings === undefined ? [] : stages.map((stage) => ({ ...stage, settings }));
+  return [...stages, ...pinned, ...(plugin.protocol.takesSites ? [{ isDeep: false, sites: true } as const] : [])];
 }
 
-const formatSettings = ({ settings = {} }: Stage): string =>
-  Object.entries(settings)
-    .map(([key, value]) => ` --set ${key}=${String(value)}`)
-    .join('');
+function formatShape({ settings = {}, sites }: Stage): string {
+  const pinned = Object.entries(settings).map(([key, value]) => ` --set ${key}=${String(value)}`);
+  return (sites ? ' --sites' : '') + pinned.join('');
+}
 
 function soakSeed(plugin: ProtocolPlugin, tests: RandomTests, seed: number, stage: Stage): SoakedSeed {
-  const { isDeep, settings } = stage;
-  const flags = `${isDeep ? ' --deep' : ''}${formatSettings(stage)} --from ${seed} --seeds 1`;
+  const { isDeep, ...shape } = stage;
+  const flags = `${isDeep ? ' --deep' : ''}${formatShape(stage)} --from ${seed} --seeds 1`;
   const command = `npm run lab -- fuzz ${plugin.protocol.name}${flags}`;
-  const options = { off: [], from: seed, step: 1, ...(settings && { shape: { settings } }) };
+  const options = { off: [], from: seed, step: 1, ...(Object.keys(shape).length > 0 && { shape }) };
   const fuzzer = new (isDeep ? DeepFuzzer : Fuzzer)(plugin, tests, options);
   fuzzer.last = seed;
   try {
@@ -61,7 +63,7 @@ export async function soakSubject(
   print: (line: string) => void,
   stage: Stage = { isDeep: false },
 ): Promise<number> {
-  const name = plugin.protocol.name + formatSettings(stage);
+  const name = plugin.protocol.name + formatShape(stage);
   const tests = await plugin.randomTests();
   const total = { runs: 0, events: 0, failures: 0 };
   do {

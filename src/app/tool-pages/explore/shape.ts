@@ -10,11 +10,13 @@ import type { Planned, Scenario } from '#model/trace.ts';
 import { NEWEST_FORMAT } from '#app/share/format.ts';
 import { checkedPlan, pluginSettings } from '#app/share/scenario.ts';
 import type { LoadError } from '#app/share/strings/load-error.ts';
+import { detailed } from '#app/share/strings/strings.ts';
 
 /** Omitted or empty fields are chosen randomly from the seed. */
 export interface ShapeParts {
   readonly faults?: readonly FaultKind[] | undefined;
   readonly every?: Millis | undefined;
+  readonly sites?: boolean | undefined;
   /** Values may be strings, as on the command line. */
   readonly settings?: { readonly [key: string]: Plain } | undefined;
   /** Lines such as `300ms crash n3`. */
@@ -25,14 +27,16 @@ export interface ShapeParts {
 export function readShape(
   plugin: ProtocolPlugin,
   randomTests: RandomTests,
-  { faults = [], every, settings = {}, plan = [] }: ShapeParts,
+  { faults = [], every, sites = false, settings = {}, plan = [] }: ShapeParts,
   isOld = false,
 ): { readonly shape: Shape | null; readonly example: Scenario; readonly loadErrors: readonly LoadError[] } {
   const loadErrors: LoadError[] = [];
   const fixed = pluginSettings(loadErrors, plugin, settings);
+  if (sites) loadErrors.push(...findSiteErrors(plugin, fixed));
   const shape: Shape = {
     ...(faults.length === 0 ? {} : { faults }),
     ...(every === undefined ? {} : { every }),
+    ...(sites && { sites }),
     ...(Object.keys(fixed).length === 0 ? {} : { settings: fixed }),
   };
   // This cluster has the most nodes named in the plan, so any node that it lacks is missing from all clusters.
@@ -42,6 +46,13 @@ export function readShape(
   const planned = checkedPlan(loadErrors, plugin, scenario, plan, NEWEST_FORMAT, isOld);
   const whole: Shape = planned.length === 0 ? shape : { ...shape, plan: planned };
   return { shape: Object.keys(whole).length === 0 ? null : whole, example: { ...scenario, plan: planned }, loadErrors };
+}
+
+function findSiteErrors({ protocol }: ProtocolPlugin, settings: Scenario['config']): readonly LoadError[] {
+  const { takesSites, siteSetting = '' } = protocol;
+  if (takesSites && !(siteSetting in settings)) return [];
+  const detail = detailed(({ sites }) => (takesSites ? sites.setBySites(siteSetting) : sites.unsupported));
+  return [{ kind: 'bad-sites', detail }];
 }
 
 /**
