@@ -48,6 +48,10 @@ test('a crash spares a site’s clients, and a cut takes them along', () => {
   expect([links['c1>dub-1']?.cut, links['c1>fra-1']?.cut]).toEqual([true, undefined]);
 });
 
+test('a site can be reconnected', () => {
+  expect(momentsOf(raft, '10ms isolate Frankfurt; 20ms reconnect Frankfurt', 30).at(-1)!.world.links).toEqual({});
+});
+
 test('a client that is added at a site is cut off with it', () => {
   const { network, links } = momentsOf(raft, '5ms client c2 at Dublin; 10ms isolate Dublin', 20).at(-1)!.world;
   expect(network.zones!.of['c2']).toBe('Dublin');

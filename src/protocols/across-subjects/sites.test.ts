@@ -7,14 +7,14 @@ import { describe, expect, test } from 'vitest';
 import { run } from '#library/index.ts';
 import { THREE_REGIONS } from '#testing/subjects/sites.ts';
 
-const WRITES = {
-  raft: 'write x = 1',
-  'multi-paxos': 'write x = 1',
-  zab: 'write x = 1',
-  ring: 'write x = 1',
-  paxos: 'propose tea',
-  'two-phase': 'write x = 1',
-};
+const WRITES = [
+  ['raft', 'write x = 1'],
+  ['multi-paxos', 'write x = 1'],
+  ['zab', 'write x = 1'],
+  ['ring', 'write x = 1'],
+  ['paxos', 'propose tea'],
+  ['two-phase', 'write x = 1'],
+] as const;
 const FAULTS = [
   '',
   '3s crash Virginia; 6s restart Virginia',
@@ -23,7 +23,7 @@ const FAULTS = [
   '3s cut Frankfurt-Virginia; 6s heal',
 ];
 
-describe.each(Object.entries(WRITES))('%s', (protocol, write) => {
+describe.each(WRITES)('%s', (protocol, write) => {
   test('completes a write in three regions', async () => {
     const result = await run(protocol, { ...THREE_REGIONS, plan: `2s ${write}` });
     expect(result).toMatchObject({
