@@ -5,6 +5,7 @@
 import { at } from '#base/sequence.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { OpId } from '#model/protocol.ts';
+import { serversIn } from '#model/servers.ts';
 import type { Spec } from '#model/spec.ts';
 import type { Scenario } from '#model/trace.ts';
 import type { Moment, World } from '#model/world.ts';
@@ -49,7 +50,7 @@ export function checkEvent({ plugin, scenario }: Subject, before: RunChecks, mom
   return {
     checkState: checkMoment(plugin, before.checkState, moment, was),
     history: recordMoment(before.history, moment),
-    writes: written(plugin.spec, scenario.servers, before.writes, moment, was),
+    writes: written(plugin.spec, serversIn(was, scenario), before.writes, moment, was),
   };
 }
 
@@ -99,7 +100,7 @@ const missingWrites = new WeakMap<World, readonly OpId[]>();
 
 /** The acknowledged writes that no read can ever return. */
 export function lostWritesOf({ plugin, scenario }: Subject, checks: RunChecks, world: World): readonly OpId[] {
-  const missing = missingWrites.get(world) ?? lostWrites(checks.writes, scenario.servers, world);
+  const missing = missingWrites.get(world) ?? lostWrites(checks.writes, serversIn(world, scenario), world);
   missingWrites.set(world, missing);
   return withObservedLosses(missing, plugin, checks.checkState.observed);
 }

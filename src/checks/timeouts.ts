@@ -2,6 +2,7 @@
 import { completeSettings } from '#kernel/initial-world.ts';
 import { kindOfTimer, type Expiry, type Millis, type NodeId, type OpId, type Protocol } from '#model/protocol.ts';
 import type { Params } from '#model/protocol.ts';
+import { serversIn } from '#model/servers.ts';
 import type { Scenario } from '#model/trace.ts';
 import type { Moment, World } from '#model/world.ts';
 
@@ -35,15 +36,15 @@ interface Pending {
 export class TimeoutLog {
   readonly timeouts: Timeout[] = [];
   private watched: readonly Watched[];
-  private readonly servers: readonly NodeId[];
+  private readonly scenario: Scenario;
   private readonly pending = new Map<OpId, Pending>();
   /** The clients' timers that were set to less than their setting, as the deadline is under traffic. */
   private readonly shortened = new Set<string>();
   private was: World | null = null;
 
-  constructor(protocol: Protocol, { config, servers }: Scenario) {
-    const values = completeSettings(protocol, config);
-    this.servers = servers;
+  constructor(protocol: Protocol, scenario: Scenario) {
+    const values = completeSettings(protocol, scenario.config);
+    this.scenario = scenario;
     this.watched = protocol.settings.flatMap(({ key, expiry: all = [] }) =>
       values[key] === 0 ? [] : [all].flat().map((expiry) => ({ expiry, limit: { key, value: Number(values[key]) } })),
     );
@@ -56,7 +57,7 @@ export class TimeoutLog {
     const expired = this.watched.filter(({ expiry }) => this.hasExpired(expiry, moment));
     this.was = world;
     if (node === null) return;
-    const isServer = this.servers.includes(node);
+    const isServer = serversIn(world, this.scenario).includes(node);
     if (isServer) for (const one of expired) this.expireAtServer(one, moment);
     else if (expired.length > 0) this.expireAtClient(expired, moment);
     for (const effect of effects) {

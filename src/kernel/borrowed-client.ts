@@ -6,6 +6,7 @@ import { nodesOf } from '#model/choice-nodes.ts';
 import type { Choice } from '#model/choice.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { contactsOf, isCut } from '#model/reach.ts';
+import { serversIn } from '#model/servers.ts';
 import type { Scenario } from '#model/trace.ts';
 import { linkId, type World } from '#model/world.ts';
 
@@ -13,9 +14,10 @@ import { linkId, type World } from '#model/world.ts';
  * The best-connected server on the side from which this client was borrowed, in its own site if possible. It is
  * undefined unless the client is still away.
  */
-export function homeOf({ servers, sites }: Scenario, world: World, client: NodeId): NodeId | undefined {
+export function homeOf(scenario: Scenario, world: World, client: NodeId): NodeId | undefined {
   if (world.borrowed?.node !== client) return undefined;
-  const reach = (id: NodeId): number => contactsOf(world, id, servers).length;
+  const reach = (id: NodeId): number => contactsOf(world, id, serversIn(world, scenario)).length;
+  const { sites } = scenario;
   const isLocal = (id: NodeId): number => Number(sites?.of[id] === sites?.of[client]);
   const [home] = world.borrowed.from.toSorted((a, b) => isLocal(b) - isLocal(a) || reach(b) - reach(a));
   return home !== undefined && isCut(world, client, home) ? home : undefined;
@@ -35,7 +37,7 @@ export function withBorrowedClient(
   if (choices.some((one) => one.type === 'request' && one.node === node && one.to !== to))
     return [{ type: 'client', node, to: home }, ...choices];
   const restored = choices.flatMap((one) => (one.type === 'mend' ? one.links : []));
-  const isLeftBehind = scenario.servers.some(
+  const isLeftBehind = serversIn(world, scenario).some(
     (id) => restored.includes(linkId(to, id)) && isCut(world, node, id) && !restored.includes(linkId(node, id)),
   );
   return isLeftBehind ? [...choices, { type: 'client', node, to }] : choices;
@@ -53,7 +55,11 @@ export function borrowedAfter(
   if (!line.routed || choice?.type !== 'client' || choice.node !== line.node) return borrowed;
   const { node, to } = choice;
   const isAway = homeOf(scenario, world, node) !== undefined;
-  return { node, to, from: isAway ? borrowed!.from : scenario.servers.filter((id) => !isCut(world, node, id)) };
+  return {
+    node,
+    to,
+    from: isAway ? borrowed!.from : serversIn(world, scenario).filter((id) => !isCut(world, node, id)),
+  };
 }
 
 /** Whether the line decides again where the client is. `isolate n1` lists it only as one of the other nodes. */

@@ -4,6 +4,7 @@ import { clientsIn, freeClientNames, hasSession, hasWorkload, lastServerOf } fro
 import type { NodeId, Protocol } from '#model/protocol.ts';
 import { isCut, isInMinority, runningAmong, runningStates } from '#model/reach.ts';
 import { choosesReadyClient } from '#model/routing-corrections.ts';
+import { serversIn } from '#model/servers.ts';
 import type { Scenario } from '#model/trace.ts';
 import type { World } from '#model/world.ts';
 import { homeOf } from './borrowed-client.ts';
@@ -21,12 +22,13 @@ export function routeRequest(
 ): readonly Choice[] {
   const { addsClients, corrections, readFirst } = protocol;
   if (!clientsIn(world, scenario).includes(request.node)) return [request];
-  const side = scenario.servers.find((id) => id === request.to) ?? homeOf(scenario, world, request.node);
+  const servers = serversIn(world, scenario);
+  const side = servers.find((id) => id === request.to) ?? homeOf(scenario, world, request.node);
   const node = side === undefined ? request.node : chooseClient(protocol, scenario, world, request, side, peers);
   const { status = 'up', state } = world.nodes[node] ?? {};
   const read =
     status === 'up' && choosesReadyClient(corrections, scenario)
-      ? readFirst?.(request.command, state, runningStates(world, scenario.servers))
+      ? readFirst?.(request.command, state, runningStates(world, servers))
       : null;
   const choices: Choice[] = [];
   if (addsClients && side !== undefined && !isBeside(world, node, side))
@@ -66,11 +68,10 @@ function chooseClient(
   ];
   if (!choosesReadyClient(corrections, scenario)) return isNear(first) ? first : other;
 
+  const servers = serversIn(world, scenario);
   // A minority cannot open a session, so only a client that has one gets as far as sending its write.
   const needsSession = (one: Request): boolean =>
-    addsClients === true &&
-    !isRead(one) &&
-    scenario.servers.some((id) => id === one.to && isInMinority(world, id, scenario.servers));
+    addsClients === true && !isRead(one) && servers.some((id) => id === one.to && isInMinority(world, id, servers));
   const rivals = peers?.filter((peer) => peer.to !== to) ?? [];
   const competes = to !== undefined && (peers === null || rivals.length > 0);
   const isReady = (id: NodeId): boolean => isNear(id) && (!competes || isIdle(id) || lastServerOf(world, id) === to);

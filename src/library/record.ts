@@ -24,6 +24,7 @@ import { checkingIsolation } from '#checks/transactions/run.ts';
 import type { LoadClaims } from '#model/load/load.ts';
 import { pluginFor, type Measurements, type ProtocolPlugin } from '#model/plugin.ts';
 import type { Millis, NodeId, OpId, Plain } from '#model/protocol.ts';
+import { serversIn } from '#model/servers.ts';
 import { isStartKnown } from '#model/spec.ts';
 import { printPlan } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';
@@ -223,7 +224,7 @@ export class RunRecord {
   servers(): RunResult['servers'] {
     const { nodes } = this.world;
     return Object.fromEntries(
-      this.scenario.servers.map((id) => {
+      serversIn(this.world, this.scenario).map((id) => {
         const { status, error } = nodes[id]!;
         return [id, { status, ...this.plugin.report(nodes[id]!, id), ...(error === null ? {} : { error }) }];
       }),

@@ -4,7 +4,8 @@
  *
  * The cut links cannot tell an isolated node from one that was left alone, so the rule reads the choices that cut them.
  */
-import { withoutOverlaps, type Choice, type ChoiceOf } from './choice.ts';
+import { renameLink } from './choice-nodes.ts';
+import { withoutOverlaps, zoneIn, type Choice, type ChoiceOf } from './choice.ts';
 import type { LinkId } from './ids.ts';
 import type { NodeId } from './protocol.ts';
 import { endsOf, linkId } from './world.ts';
@@ -24,7 +25,8 @@ export class CutHistory {
   /** `membersOf` expands the name of a zone. */
   constructor(nodes: Group, membersOf: (name: NodeId) => Group = (name) => [name]) {
     this.nodes = new Set(nodes);
-    this.membersOf = membersOf;
+    // A zone may list servers that have not been added yet.
+    this.membersOf = (name) => (zoneIn(name) === null ? [name] : membersOf(name).filter((id) => this.nodes.has(id)));
   }
 
   get hasCuts(): boolean {
@@ -78,6 +80,7 @@ export class CutHistory {
     if (choice.type === 'heal') this.restore([...this.cut]);
     else if (choice.type === 'mend') this.restore(this.expandLinks(choice.links));
     else if (choice.type === 'client') this.placeClient(choice);
+    else if (choice.type === 'server') this.addServer(choice);
     else if (choice.type === 'cut') this.isolate(findIsolated(this.addCuts(this.expandLinks(choice.links))));
     else if (choice.type === 'partition') {
       const groups = withoutOverlaps(choice.groups.map((group) => group.flatMap(this.membersOf)));
@@ -123,6 +126,17 @@ export class CutHistory {
     copyMembership(this.isolated, server, client);
     if (this.hasCutLink(client)) this.hosts.set(client, server);
     else this.hosts.delete(client);
+  }
+
+  /** The server gets the cuts that its neighbour, or every node of its site, has. */
+  private addServer({ node, to }: ChoiceOf<'server'>): void {
+    const models = this.membersOf(to);
+    for (const link of linksJoining([node], [...this.nodes])) {
+      const copied = models.map((model) => renameLink(link, (id) => (id === node ? model : id)));
+      for (const links of [this.cut, this.partitioned]) if (copied.every((one) => links.has(one))) links.add(link);
+    }
+    if (models.every((id) => this.isolated.has(id))) this.isolated.add(node);
+    this.nodes.add(node);
   }
 
   private hasCutLink(node: NodeId): boolean {

@@ -2,6 +2,7 @@
 import { nodesOf } from './choice-nodes.ts';
 import type { Choice } from './choice.ts';
 import type { CutHistory } from './cut-history.ts';
+import { isPlacement } from './servers.ts';
 import type { Planned } from './trace.ts';
 
 /**
@@ -32,6 +33,6 @@ export function resolveReconnects(
   });
 }
 
-function changesCuts({ type }: Choice): boolean {
-  return type === 'cut' || type === 'partition' || type === 'mend' || type === 'client';
+function changesCuts(choice: Choice): boolean {
+  return choice.type === 'cut' || choice.type === 'partition' || choice.type === 'mend' || isPlacement(choice);
 }

@@ -10,8 +10,9 @@ import type { NodeId } from '#model/protocol.ts';
 import type { Roster } from '#model/roster.ts';
 import type { Scenario } from '#model/trace.ts';
 import type { Cluster, MessageView, Topics, View } from '#model/view.ts';
-import { RESET, type World } from '#model/world.ts';
+import { RESET, type World, type Moment } from '#model/world.ts';
 import { appStrings } from '#app/strings/en.ts';
+import { serversIn } from '#model/servers.ts';
 import { failuresAt, withoutApproval, type CheckResults } from './failures.ts';
 import { readablePanel, type RunInput } from './notation.ts';
 
@@ -75,25 +76,35 @@ interface CheckedRun {
   readonly plugin: ProtocolPlugin;
   readonly scenario: Scenario;
   readonly checkStates: readonly CheckState[];
+  readonly moments: readonly Moment[];
 }
 
 /**
- * Returns the servers to draw for a run. The result is the same at every moment, so that the layout does not shift
- * while seeking.
+ * Returns the servers to draw in a world, by default the run's latest. The result changes only when a server is added, so
+ * that the layout does not shift while seeking.
  */
-export function clusterOf({ plugin, scenario, checkStates }: CheckedRun): Cluster {
-  return plugin.views[FIXED_LANGUAGE].cluster?.(checkStates.at(-1)!.observed) ?? scenario;
+export function clusterOf(
+  { plugin, scenario, checkStates, moments }: CheckedRun,
+  world = moments.at(-1)!.world,
+): Cluster {
+  const own = plugin.views[FIXED_LANGUAGE].cluster?.(checkStates.at(-1)!.observed);
+  const servers = serversIn(world, scenario);
+  return own ?? (servers === scenario.servers ? scenario : { servers });
 }
 
 /** The servers that are drawn in this world. */
 export function serversOnStage(run: CheckedRun, world: World): Cluster['servers'] {
   const { offstage } = rosterOf(run, world);
-  return clusterOf(run).servers.filter((id) => !offstage.includes(id));
+  return clusterOf(run, world).servers.filter((id) => !offstage.includes(id));
 }
 
 export function rosterOf({ plugin, scenario }: Pick<CheckedRun, 'plugin' | 'scenario'>, world: World): Roster {
   return (
-    plugin.views[FIXED_LANGUAGE].roster?.(scenario, world) ?? { members: scenario.servers, spares: [], offstage: [] }
+    plugin.views[FIXED_LANGUAGE].roster?.(scenario, world) ?? {
+      members: serversIn(world, scenario),
+      spares: [],
+      offstage: [],
+    }
   );
 }
 

@@ -11,6 +11,7 @@ import type { View } from '#model/view.ts';
 import { wasPlanned, type Moment, type NodeRecord } from '#model/world.ts';
 import { firstViolation, type Branch, type Stops } from './branch.ts';
 import { viewOf } from '#app/plugins/plugin-view.ts';
+import { serversIn } from '#model/servers.ts';
 
 /** After at most this many events, everything counts as new again. */
 const STRETCH = 2_048;
@@ -95,7 +96,7 @@ function newsOf({ moments, scenario, plugin }: Branch, seq: number): readonly st
   if (node === null || isFirstStart(was, choice)) return [];
   const view = viewOf(plugin, FIXED_LANGUAGE);
   const news: string[] = [];
-  if (scenario.servers.includes(node)) {
+  if (serversIn(was, scenario).includes(node)) {
     const [before, after] = [was.nodes[node]!, world.nodes[node]!].map((record) => roleOf(view, record, node));
     if (before !== after) news.push(before === `${node} leading` ? `${node} led` : after!);
   }

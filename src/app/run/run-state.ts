@@ -10,6 +10,7 @@ import type { Refusal } from '#model/refusal.ts';
 import type { Scenario } from '#model/trace.ts';
 import type { Moment } from '#model/world.ts';
 import type { Provenance } from '#app/share/provenance.ts';
+import { isPlacement } from '#model/servers.ts';
 import { isAttached, type Branch, type BranchId } from './branch.ts';
 import type { LiveState } from './live-state.ts';
 
@@ -111,9 +112,9 @@ export function refusalOf(state: Omit<RunState, 'rest'>, choice: Choice): Refusa
   return refusal(state.branch.scenario, momentOf(state).world, choice, state.plugin.protocol);
 }
 
-/** Like `refusalOf`, for the choices of one line. A request cannot be checked before its client has been added. */
+/** Like `refusalOf`, for the choices of one line. A request cannot be checked before its nodes have been added. */
 export function refusalOfAll(state: Omit<RunState, 'rest'>, choices: readonly Choice[]): Refusal | null {
-  const checked = choices[0]!.type === 'client' ? choices.slice(0, 1) : choices;
+  const checked = isPlacement(choices[0]!) ? choices.slice(0, 1) : choices;
   return checked.map((one) => refusalOf(state, one)).find((why) => why !== null) ?? null;
 }
 

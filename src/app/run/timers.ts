@@ -5,6 +5,7 @@ import { FIXED_LANGUAGE } from '#model/language.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { kindOfTimer, type NodeId } from '#model/protocol.ts';
 import type { Refusal } from '#model/refusal.ts';
+import { serversIn } from '#model/servers.ts';
 import type { Moment, World } from '#model/world.ts';
 import type { Branch } from './branch.ts';
 
@@ -37,7 +38,7 @@ export function offeredTimers(
   const { timers } = record;
   const { timer, tone } = plugin.views[FIXED_LANGUAGE].node(record, node);
   const main: OfferedTimer[] = timer !== null && timer in timers ? [{ purpose: 'fire', timer }] : [];
-  if (scenario.servers.includes(node)) {
+  if (serversIn(world, scenario).includes(node)) {
     const kinds = isBuiltIn(plugin) ? ['heartbeat', 'tick'] : ['heartbeat'];
     const heartbeat = Object.keys(timers).find((name) => kinds.includes(kindOfTimer(name)));
     if (tone !== 'leading' || heartbeat === undefined) return main;

@@ -4,6 +4,7 @@ import { clientsIn, freeClientNames } from '#model/clients.ts';
 import type { NodeId } from '#model/protocol.ts';
 import type { Tactics, Team } from '#model/question.ts';
 import { isLinkOpen } from '#model/reach.ts';
+import { serversIn } from '#model/servers.ts';
 import type { Scenario } from '#model/trace.ts';
 import { linkId, type Link, type World } from '#model/world.ts';
 
@@ -17,7 +18,7 @@ export interface Move {
 
 /** Waiting comes first. Then each team is tried as it is, after a power failure of all servers, and in a rush. */
 export function* movesIn(world: World, scenario: Scenario, tactics: Tactics): Generator<Move> {
-  const { servers } = scenario;
+  const servers = serversIn(world, scenario);
   const repairs = repairsFor(world, scenario);
   const restart = (node: NodeId): Choice => ({ type: 'restart', node });
   const wake = (nodes: readonly NodeId[]): readonly Choice[] =>

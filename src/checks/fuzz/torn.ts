@@ -5,6 +5,7 @@
 import { Rng } from '#base/rng.ts';
 import { clockScheduler, type Scheduler } from '#kernel/schedule.ts';
 import type { RandomTest } from '#model/random-test.ts';
+import { serversIn } from '#model/servers.ts';
 import type { Scripted } from '#model/trace.ts';
 import { endsOf } from '#model/world.ts';
 
@@ -22,7 +23,7 @@ export function withTornSteps(
     const [at, choice] = next;
     if (choice.type !== 'deliver' && choice.type !== 'fire') return next;
     const node = choice.type === 'deliver' ? endsOf(choice.packet)[1] : choice.node;
-    if (!scenario.servers.includes(node)) return next;
+    if (!serversIn(world, scenario).includes(node)) return next;
     const tear = { ...choice, cut: rng.below(5), lose: rng.below(3) };
     // An overdue step has a time in the past, but the times in a script must never decrease.
     script.push([world.seq, Math.max(at, script.at(-1)?.[1] ?? 0), tear]);

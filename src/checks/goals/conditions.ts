@@ -13,6 +13,7 @@ import { parseStart, print } from '#model/text.ts';
 import { linkId, type NodeRecord } from '#model/world.ts';
 import { goalTest, textOf } from './goals.ts';
 import type { CheckedRun } from '#checks/checked-run.ts';
+import { serversIn } from '#model/servers.ts';
 import { actionKind, actionsBetween } from './actions.ts';
 import { goalError } from './syntax/errors.ts';
 import { compares, listedActions, type Condition, type ConditionKind } from './syntax/forms.ts';
@@ -54,13 +55,14 @@ export const MEANINGS: { readonly [kind in ConditionKind]: Meaning } = {
       moments[seq]!.world.links[linkId(node!, peer!)]?.cut === true,
   leads(condition, run, from) {
     const begins = event(condition, run, from);
-    const candidates = condition.node === undefined ? run.scenario.servers : [condition.node];
-    return (seq) => begins(seq) || epochsLed(run, seq, candidates).length > 0;
+    const candidatesAt = (seq: number) =>
+      condition.node === undefined ? serversIn(run.moments[seq]!.world, run.scenario) : [condition.node];
+    return (seq) => begins(seq) || epochsLed(run, seq, candidatesAt(seq)).length > 0;
   },
   leaders:
     ({ servers, sameEpoch }, run) =>
     (seq) => {
-      const epochs = epochsLed(run, seq, run.scenario.servers);
+      const epochs = epochsLed(run, seq, serversIn(run.moments[seq]!.world, run.scenario));
       const counts =
         sameEpoch === undefined
           ? [epochs.length]
@@ -131,7 +133,8 @@ function isEnough(count: number, wanted: string | undefined): boolean {
 }
 
 function countServers({ scenario, moments }: CheckedRun, seq: number, has: (record: NodeRecord) => boolean): number {
-  return scenario.servers.filter((id) => has(moments[seq]!.world.nodes[id]!)).length;
+  const { world } = moments[seq]!;
+  return serversIn(world, scenario).filter((id) => has(world.nodes[id]!)).length;
 }
 
 /** The epochs of those of these nodes that consider themselves leader, including paused ones. */

@@ -3,6 +3,7 @@
  * worlds before and after, so the choice that caused them does not matter. Faults of single messages are not included.
  */
 import type { NodeId, Plain } from '#model/protocol.ts';
+import { serversIn } from '#model/servers.ts';
 import type { Scenario } from '#model/trace.ts';
 import { endsOf, type Moment, type World } from '#model/world.ts';
 
@@ -18,7 +19,7 @@ type Fields = { readonly [field: string]: Plain };
 export function faultsIn(scenario: Scenario, { choice, world, refused }: Moment, was: World): readonly Fault[] {
   const clock = choice?.type === 'clock' && refused === null ? clockFaults(choice.node, choice.rate, choice.jump) : [];
   return [
-    ...processFaults(scenario.servers, world, was),
+    ...processFaults(serversIn(was, scenario), world, was),
     ...partitions(world, was),
     ...packetFaults(scenario, world, was),
     ...clock,

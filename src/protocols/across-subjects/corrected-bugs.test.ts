@@ -14,6 +14,7 @@ import { withUncorrected } from '#model/corrections.ts';
 import { openSaved } from '#testing/saved-runs/replayed.ts';
 import { savedIn } from '#testing/saved-runs/saved.ts';
 import { plugins } from '#protocols/index.ts';
+import { lateAttempt } from '#testing/subjects/admin-copies.ts';
 
 /** A frozen run, the check that fails, and another scenario if the frozen one does not show the harm. */
 type Bug = readonly [run: string, check: string, parts?: ScenarioParts];
@@ -48,6 +49,11 @@ const BUGS: readonly Bug[] = [
   ['two-phase/takeovers-wait-longer', 'AC5'],
   ['raft/restart-reads-when-elected', 'ReadSafety'],
   ['raft/log-admin-outcomes', 'ExactlyOnce'],
+  [
+    'raft/log-unknown-server',
+    'ExactlyOnce',
+    { servers: 3, plan: `0s fire n1 election; ${lateAttempt('add n4')}; 2s server n4 at n1; 6s heal`.split(/;\s*/) },
+  ],
   ['zab/client-order', 'ClientOrder'],
   ['zab/replay-in-batches', NODE_THREW],
   ['zab/register-after-expiry', AUDIT],

@@ -5,6 +5,7 @@ import { countWords, joinSentences } from '#base/prose.ts';
 import type { Params } from '#model/protocol.ts';
 import { reaches } from '#model/reach.ts';
 import { mentionedAmong } from '#model/roster.ts';
+import { serversIn } from '#model/servers.ts';
 import type { Group, Quorum, Round, Tally } from '#model/story/story.ts';
 import { isReply, isStep, RANK, type Beat } from './beats.ts';
 import { reasonSentence, titleSentence } from './common-lines.ts';
@@ -177,9 +178,9 @@ function quorumOf({ nodes, need, of, old }: Tally): Quorum {
 
 /** Says so if none of a step's messages will be handled, because the run would otherwise seem to stop for no reason. */
 function withUnreached(voice: Voice, text: string, beats: readonly Beat[]): string {
-  const { servers } = voice.scenario;
   const { scene, line } = beats.at(-1)!;
   const { moment, node, world } = scene;
+  const servers = serversIn(world, voice.scenario);
   if (!servers.includes(node) || line.weight === 'detail' || moment.choice!.type === 'fire') return text;
   const to = beats
     .flatMap((beat) => beat.scene.moment.effects)

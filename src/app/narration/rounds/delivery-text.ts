@@ -5,6 +5,7 @@ import { pendingSyncsIn } from '#app/run/disk-syncs.ts';
 import { offeredTimers, previewTimer } from '#app/run/timers.ts';
 import { countWords, firstSentence, joinSentences } from '#base/prose.ts';
 import type { NodeId } from '#model/protocol.ts';
+import { serversIn } from '#model/servers.ts';
 import type { Counter } from '#model/stage-view.ts';
 import type { Scene, Tally } from '#model/story/story.ts';
 import type { World } from '#model/world.ts';
@@ -22,7 +23,7 @@ const MOST_WORDS = 28;
 export function wordManualStep(voice: Voice, event: Omit<Step, 'node'>): Wording | null {
   const { moment, was } = event;
   const { node, packet, choice } = moment;
-  if (voice.stageView === null || node === null || was.nodes[node]!.status !== 'up') return null;
+  if (voice.stageView === null || node === null || was.nodes[node]?.status !== 'up') return null;
   const isSync =
     choice!.type === 'fire' &&
     pendingSyncsIn(voice.plugin, was).some((sync) => sync.node === node && sync.timer === choice!.timer);
@@ -67,8 +68,12 @@ function tellDelivery(voice: Voice, step: Step): readonly string[] {
 }
 
 /** The quorum that the stage draws beside the node. */
-function counterIn({ stageView, scenario }: Voice, { node, observed }: Step, { nodes }: World): Counter | undefined {
-  return stageView![scenario.servers.includes(node) ? 'server' : 'client']?.(nodes[node]!, node, observed).counter;
+function counterIn({ stageView, scenario }: Voice, { node, observed }: Step, world: World): Counter | undefined {
+  return stageView![serversIn(world, scenario).includes(node) ? 'server' : 'client']?.(
+    world.nodes[node]!,
+    node,
+    observed,
+  ).counter;
 }
 
 const countedBy = (tally: Tally | undefined): readonly NodeId[] =>

@@ -2,6 +2,7 @@
 import { viewOf } from '#app/plugins/plugin-view.ts';
 import type { Fact, NodeId, Params } from '#model/protocol.ts';
 import { resultText } from '#model/result.ts';
+import { serversIn } from '#model/servers.ts';
 import type { Line, Scene, Weight } from '#model/story/story.ts';
 import type { MessageView } from '#model/view.ts';
 import { CLIENT_SENDS, nameOfCause, requestLine } from './common-lines.ts';
@@ -55,7 +56,7 @@ export function fallbackLine(voice: Voice, scene: Scene): ChosenLine | null {
     const line = requestLine(voice, request.with, scene);
     return line === null ? null : { note: CLIENT_SENDS, params: request.with, line };
   }
-  const isClient = !scenario.servers.includes(node);
+  const isClient = !serversIn(moment.world, scenario).includes(node);
   const isRetry = moment.choice!.type === 'fire' && sent.some(({ kind }) => kind === 'request' || isClient);
   const line: Line = {
     name: nameOfCause(voice, scene),

@@ -11,6 +11,7 @@ import { leaderOf } from '#kernel/plan.ts';
 import { clockScheduler, type Next } from '#kernel/schedule.ts';
 import { isSendingTraffic } from '#model/clients.ts';
 import type { Millis } from '#model/protocol.ts';
+import { serversIn } from '#model/servers.ts';
 import type { Ending, Round } from '#model/story/story.ts';
 import type { Scenario } from '#model/trace.ts';
 import { isBufferOverflow, isOverLimit, LIMITS, type Moment, type World } from '#model/world.ts';
@@ -194,7 +195,7 @@ export class Reading {
     const hasStopped = clockScheduler(branch.scenario)(world) === null;
     if (!hasStopped && world.seq >= LIMITS.moments)
       return { name: ending.limit, text: ending.reachesLimit(LIMITS.moments, world.now), isCutShort: true };
-    const { servers, clients } = narrator.stalledSince(Math.max(seq, quietSince));
+    const { servers, clients } = narrator.stalledSince(Math.max(seq, quietSince), world);
     const stalled = [
       ...(servers.length === 0 || hasStopped ? [] : [ending.retrying(servers)]),
       ...(clients.length === 0 ? [] : [ending.waiting(clients)]),
@@ -309,7 +310,7 @@ export class Reading {
    */
   private isDistantDeadline({ scenario, script }: Branch, search: Search, world: World, [at, choice]: Next): boolean {
     if (choice.type !== 'fire' || choice.timer !== 'deadline' || world.planned < scenario.plan.length) return false;
-    if (scenario.servers.includes(choice.node) || isSendingTraffic(world, choice.node)) return false;
+    if (serversIn(world, scenario).includes(choice.node) || isSendingTraffic(world, choice.node)) return false;
     if (!script.some(([, , one]) => one.type === 'request' && one.node === choice.node)) return false;
     return at - Math.max(this.lastRoundAt(search), script.at(-1)![1]) > SHORT_WAIT_MS;
   }
@@ -327,8 +328,10 @@ export class Reading {
     return !isWaiting && leaderOf(this.voice.plugin.protocol, world) !== null && this.isIdle(search, world);
   }
 
-  private isIdle(search: Search, { now, seq, planned }: World): boolean {
-    if (planned < search.scenario.plan.length || search.narrator.stalledSince(seq).clients.length > 0) return false;
+  private isIdle(search: Search, world: World): boolean {
+    const { now, seq, planned } = world;
+    if (planned < search.scenario.plan.length || search.narrator.stalledSince(seq, world).clients.length > 0)
+      return false;
     return now - this.lastRoundAt(search) >= IDLE_MS;
   }
 

@@ -1,5 +1,6 @@
 /** Says what a restarted server keeps, what it has lost or forgotten, and what it does next. */
 import { diskAtRestart } from '#kernel/disks.ts';
+import { serversIn } from '#model/servers.ts';
 import type { Recovery } from '#model/story/story.ts';
 import type { Moment, World } from '#model/world.ts';
 import type { ToldRecovery } from './strings/en-faults.ts';
@@ -15,7 +16,7 @@ export function recoveryIn(
   memory: unknown,
 ): ToldRecovery | null {
   const choice = moment.choice!;
-  if (choice.type !== 'restart' || moment.node === null || !scenario.servers.includes(choice.node)) return null;
+  if (choice.type !== 'restart' || moment.node === null || !serversIn(was, scenario).includes(choice.node)) return null;
   const { state, timers } = moment.world.nodes[choice.node]!;
   if (state === null || roundTable?.recovery === undefined) return null;
   const recovery = roundTable.recovery({

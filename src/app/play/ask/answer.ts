@@ -14,6 +14,7 @@ import { FIXED_LANGUAGE } from '#model/language.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { NodeId } from '#model/protocol.ts';
 import type { Phrase, Question } from '#model/question.ts';
+import { serversIn } from '#model/servers.ts';
 import type { Round } from '#model/story/story.ts';
 import { traceUntil, type Trace } from '#model/trace.ts';
 import { Inquiry, reasonsOf } from './inquiry.ts';
@@ -110,7 +111,7 @@ function answer(inquiry: Inquiry, reading: Reading, typed: string, question: Que
   const last = [...play(plugin.protocol, scenario, scheduler, trace.length, moments[position]!.world)].at(-1)!;
   assert(question.outcome(last) === true, 'the witness does not replay');
   const { summary, closing, actor } = question.describe(path.moments);
-  const restarted = scenario.servers.filter(
+  const restarted = serversIn(last.world, scenario).filter(
     (id) => id !== actor && path.script.some(([, , choice]) => choice.type === 'restart' && choice.node === id),
   );
   return {

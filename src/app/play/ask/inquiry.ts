@@ -1,12 +1,13 @@
 /** The questions about one event of a branch, and all that can be said about them without a search. */
 import type { Branch } from '#app/run/branch.ts';
-import { envOf } from '#kernel/initial-world.ts';
+import { envIn } from '#kernel/initial-world.ts';
 import { diskFaultIn } from '#model/cause.ts';
 import type { Choice } from '#model/choice.ts';
 import type { Language } from '#model/language.ts';
 import type { NodeId } from '#model/protocol.ts';
 import type { CellStatus, Phrase, Question, Questioner, Questions } from '#model/question.ts';
 import { sentence, TextError, type Sentence } from '#model/sentence.ts';
+import { serversOf } from '#model/servers.ts';
 import { SETTING_KEYS } from '#model/setting-names.ts';
 import { resolveText } from '#model/text-ref.ts';
 import type { Moment } from '#model/world.ts';
@@ -49,7 +50,7 @@ export class Inquiry {
 
   constructor(questioner: Questioner, branch: Branch, seq: number) {
     const { plugin, scenario, moments, checkStates } = branch;
-    const env = envOf(plugin.protocol, scenario, scenario.servers[0]!);
+    const env = envIn(plugin.protocol, scenario, moments[seq]!.world, scenario.servers[0]!);
     this.questioner = questioner;
     this.branch = branch;
     this.seq = seq;
@@ -83,7 +84,7 @@ export class Inquiry {
   pose(typed: string): Question {
     const { questioner, unsupported } = this;
     if (unsupported !== null) throw new TextError(unsupported);
-    const { verb, subject, literal } = readQuestion(typed, this.branch.scenario.servers);
+    const { verb, subject, literal } = readQuestion(typed, serversOf(this.branch));
     const isKnown = subject !== '' && questioner.examples.some((example) => example.startsWith(`${verb} `));
     const problem: AskPhrase = ['notAQuestion', typed, questioner.examples];
     const posed = isKnown ? this.questions.pose(verb!, subject, literal) : { problem };

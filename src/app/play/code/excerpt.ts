@@ -1,6 +1,7 @@
 /** Repeats one step of a run in the recording copy of its code, and returns the functions that decided it. */
 import { wasTyped, type RunInput } from '#app/plugins/notation.ts';
 import type { NodeCall } from '#kernel/begin.ts';
+import { serversIn } from '#model/servers.ts';
 import { calleeOf, showCode, type Callee, type Context, type ShownCode } from './browse.ts';
 import { callOf, isChangedBy } from './changes.ts';
 import { collapse } from './collapse.ts';
@@ -31,7 +32,7 @@ export function excerptOf(code: RecordedCode, run: RunInput, step: ShownStep, is
   const call = callOf(run, step);
   if (call === null || call.type === 'kill') return { kind: call ? 'crash' : 'none', call: null, functions: [] };
   const withoutCode = (kind: Excerpt['kind']): Excerpt => ({ kind, call, functions: [] });
-  if (!scenario.servers.includes(call.node)) return withoutCode('client');
+  if (!serversIn(world, scenario).includes(call.node)) return withoutCode('client');
   if (world.nodes[call.node]!.error !== null) return withoutCode('threw');
   const recording = repeat(code, call, step);
   if (recording === null) return withoutCode('differs');

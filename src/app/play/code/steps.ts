@@ -4,6 +4,7 @@ import type { Voice } from '#app/narration/rounds/voice.ts';
 import { beatsIn } from '#app/play/stepping/round-at.ts';
 import { explainedBeats, mainNoteOf } from '#app/play/stepping/why.ts';
 import type { Params } from '#model/protocol.ts';
+import { serversOf } from '#model/servers.ts';
 import type { Round } from '#model/story/story.ts';
 import type { Moment, World } from '#model/world.ts';
 
@@ -24,7 +25,7 @@ export function stepOfEvent(voice: Voice, moments: readonly Moment[], seq: numbe
 /** A server's step takes precedence over a client's. The round may still be playing. */
 export function stepOfRound(voice: Voice, moments: readonly Moment[], round: Round): ShownStep | null {
   const all = beatsIn(round);
-  const ofServers = all.filter(({ node }) => voice.scenario.servers.includes(node));
+  const ofServers = all.filter(({ node }) => serversOf({ scenario: voice.scenario, moments }).includes(node));
   const beats = [explainedBeats(voice, ofServers), ofServers, all].find(({ length }) => length > 0);
   if (beats === undefined) {
     const action = moments.slice(round.from, round.to + 1).findLast(({ choice }) => choice!.type === round.action);

@@ -21,6 +21,7 @@ import { isResized } from '#app/play/repeat/cast.ts';
 import { canRunLine } from './other-protocol.ts';
 import { LETTERS, mapPair, otherSide, SIDES, type Pair } from './pair.ts';
 import { firstMembersOf, ownSpares } from '#app/play/repeat/spares.ts';
+import { serversIn } from '#model/servers.ts';
 import { comparisonStrings } from './strings/en.ts';
 import type { Position } from './summary.ts';
 
@@ -120,7 +121,7 @@ function keyOf(choice: Choice): string {
 }
 
 function roleOf({ plugin, scenario }: Branch, world: World, id: NodeId): string {
-  if (!scenario.servers.includes(id)) return id;
+  if (!serversIn(world, scenario).includes(id)) return id;
   return id === leaderOf(plugin.protocol, world) ? LEADER : world.nodes[id]!.status;
 }
 

@@ -4,13 +4,13 @@
  */
 import { chosenSettings } from '#app/share/scenario.ts';
 import type { Choice } from '#model/choice.ts';
-import { withPlannedClients } from '#model/clients.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { kindOfTimer } from '#model/protocol.ts';
 import { printPlan } from '#model/text.ts';
 import type { Planned, Scenario } from '#model/trace.ts';
 import { withUncorrected } from '#model/corrections.ts';
 import { isUnderstood, type Setup } from '#app/play/repeat/counterpart.ts';
+import { withPlannedNodes } from '#model/servers.ts';
 
 export interface Translated extends Setup {
   /** Plan lines that refer to messages, timers or commands that the protocol does not have. */
@@ -47,6 +47,6 @@ export function canRunLine({ plugin, scenario }: Setup, choice: Choice, isRelate
   return (
     (isRelated || !('packet' in choice)) &&
     (choice.type !== 'fire' || plugin.timers.includes(kindOfTimer(choice.timer))) &&
-    isUnderstood({ plugin, scenario: withPlannedClients(plugin.protocol, scenario) }, choice)
+    isUnderstood({ plugin, scenario: withPlannedNodes(plugin.protocol, scenario) }, choice)
   );
 }

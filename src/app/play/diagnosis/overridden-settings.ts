@@ -11,6 +11,7 @@ import { settingValue } from '#model/setting-value.ts';
 import type { Scenario } from '#model/trace.ts';
 import type { World } from '#model/world.ts';
 import { settingsError } from '#checks/fuzz/settings-error.ts';
+import { serversIn } from '#model/servers.ts';
 import { SETTING_KEYS } from '#model/setting-names.ts';
 import { diagnosisStrings } from './strings/en.ts';
 
@@ -118,7 +119,8 @@ export function describeDefaultTimeouts(
   const isBlocked = hasFailedClient(world, scenario) && plugin.waitsForFailedClients?.(scenario) === true;
   return expired.map((setting) => {
     const clients = new Set(endedBy(setting).map(({ client }) => client));
-    const canWait = !isBlocked && [...clients].some((client) => areConnected(world, [client, ...scenario.servers]));
+    const canWait =
+      !isBlocked && [...clients].some((client) => areConnected(world, [client, ...serversIn(world, scenario)]));
     return diagnosisStrings[language].defaultTimeout(
       names.name(setting.key),
       Number(setting.value),
@@ -129,7 +131,8 @@ export function describeDefaultTimeouts(
 }
 
 /** A client that has restarted no longer knows what it held. */
-function hasFailedClient(world: World, { servers }: Scenario): boolean {
+function hasFailedClient(world: World, scenario: Scenario): boolean {
+  const servers = serversIn(world, scenario);
   return Object.entries(world.nodes).some(
     ([node, { boots }]) => !servers.includes(node) && (boots > 1 || !areConnected(world, [node, ...servers])),
   );

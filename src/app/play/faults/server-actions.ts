@@ -12,6 +12,7 @@ import { FIXED_LANGUAGE } from '#model/language.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
 import { contactsOf, isLinkOpen, runningAmong } from '#model/reach.ts';
 import type { Refusal } from '#model/refusal.ts';
+import { serversIn } from '#model/servers.ts';
 
 export interface Sender {
   readonly client: NodeId;
@@ -43,7 +44,8 @@ export function serverActions(branch: Branch, seq: number, node: NodeId): readon
   const { world } = branch.moments[seq]!;
   if (plugin.actions === undefined) return [];
   const context = { scenario, world, used: usedIn(branch, seq), keys: usersKeys(branch, seq) };
-  const offers = plugin.actions[scenario.servers.includes(node) ? 'offers' : 'clientOffers']?.(node, context) ?? [];
+  const offers =
+    plugin.actions[serversIn(world, scenario).includes(node) ? 'offers' : 'clientOffers']?.(node, context) ?? [];
   return offers.map(({ kind, about = '', target, preparation, operation, via, request, refused }): ServerAction => {
     const sent = request && routeRequest(branch, seq, request);
     const orders = [preparation, operation].flatMap((command): Choice[] =>
@@ -98,7 +100,7 @@ export function routeTraffic(branch: Branch, seq: number, every: Millis, whenRea
   const { world } = branch.moments[seq]!;
   const { members } = rosterOf(branch, world);
   const reach = (id: NodeId): number => contactsOf(world, id, members).length;
-  const to = branch.scenario.servers.toSorted((a, b) => reach(b) - reach(a))[0]!;
+  const to = serversIn(world, branch.scenario).toSorted((a, b) => reach(b) - reach(a))[0]!;
   const isReady = (id: NodeId): boolean => !world.nodes[id]!.timers[DEADLINE] && isConnected(branch, seq, id, to);
   const preferred = runningAmong(world, clientsOf(branch, seq)).filter(isReady).slice(0, 1);
   const command = `traffic ${every}ms from ${nextNumber(usedIn(branch, seq))}${whenReady ? ' when ready' : ''}`;

@@ -25,7 +25,7 @@ function withSpares(shape: Shape, spares: readonly NodeId[]): Shape {
 export function shapesOf(state: LabState): readonly (readonly [ShapeId, Choice | null])[] {
   const { world } = momentOf(state);
   const { spares } = rosterOf(state.branch, world);
-  const servers = clusterOf(state.branch).servers.filter((id) => !spares.includes(id));
+  const servers = clusterOf(state.branch, world).servers.filter((id) => !spares.includes(id));
   const leader = leaderOf(state.plugin.protocol, world);
   const from = (least: number, choice: () => Shape): Choice | null =>
     servers.length >= least ? addCuts(world, withSpares(choice(), spares)) : null;

@@ -7,6 +7,7 @@ import { parseAlias, zoneIn, type Choice, type ChoiceOf } from '#model/choice.ts
 import { hasWorkload } from '#model/clients.ts';
 import type { NodeId, Protocol } from '#model/protocol.ts';
 import { sentence, type Sentence } from '#model/sentence.ts';
+import { serversIn } from '#model/servers.ts';
 import { printPlan } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';
 import { linkId, type World } from '#model/world.ts';
@@ -63,7 +64,9 @@ export function findLeftBehind(
 }
 
 /** The client's links to servers that are not cut as its server's are. */
-function listDifferences({ servers }: Scenario, { links }: World, { node, to }: Placement): readonly string[] {
+function listDifferences(scenario: Scenario, world: World, { node, to }: Placement): readonly string[] {
+  const { links } = world;
+  const servers = serversIn(world, scenario);
   const linksOf = (id: NodeId): readonly string[] => servers.flatMap((one) => [linkId(id, one), linkId(one, id)]);
   const copied = linksOf(to);
   return linksOf(node).filter((link, at) => (links[link]?.cut ?? false) !== (links[copied[at]!]?.cut ?? false));

@@ -2,9 +2,10 @@
 import { serversInRole } from '#kernel/plan.ts';
 import { nodeOf } from '#model/choice-nodes.ts';
 import type { Choice, ChoiceOf } from '#model/choice.ts';
-import { freeClientNames, lastServerOf, withPlannedClients, clientsIn } from '#model/clients.ts';
+import { freeClientNames, lastServerOf, clientsIn } from '#model/clients.ts';
 import type { NodeId, Protocol } from '#model/protocol.ts';
 import { isInMinority, reaches } from '#model/reach.ts';
+import { withPlannedNodes, serversIn } from '#model/servers.ts';
 import { print } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';
 import { linkId, type World } from '#model/world.ts';
@@ -17,9 +18,10 @@ export function hasOpenRequest({ nodes }: World, client: NodeId): boolean {
 }
 
 /** Requests for one server are meant to keep their order, but one that is pending at a minority blocks the next for long. */
-export function waitsUnexpectedly({ servers }: Scenario, world: World, client: NodeId, server: NodeId): boolean {
+export function waitsUnexpectedly(scenario: Scenario, world: World, client: NodeId, server: NodeId): boolean {
   if (!hasOpenRequest(world, client)) return false;
   const previous = lastServerOf(world, client) ?? server;
+  const servers = serversIn(world, scenario);
   return previous !== server || (servers.includes(server) && isInMinority(world, server, servers));
 }
 
@@ -36,7 +38,7 @@ export function fromSpareClient(
 ): readonly Choice[] {
   const used = [...scenario.plan.map(([, choice]) => choice), ...suggested].flatMap((one) => nodeOf(one)?.split(','));
   const clients = clientsIn(world, scenario);
-  const added = protocol.addsClients ? freeClientNames(withPlannedClients(protocol, { ...scenario, clients })) : [];
+  const added = protocol.addsClients ? freeClientNames(withPlannedNodes(protocol, { ...scenario, clients })) : [];
   const idle = clients.filter((id) => world.nodes[id]!.status === 'up' && !hasOpenRequest(world, id));
   const node = [...idle, ...added].find((id) => !used.includes(id));
   if (node === undefined) return [];

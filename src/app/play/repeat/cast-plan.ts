@@ -13,6 +13,7 @@ import { clockScheduler } from '#kernel/schedule.ts';
 import { nodesOf } from '#model/choice-nodes.ts';
 import { CATEGORY, LEADER, type Choice } from '#model/choice.ts';
 import type { Millis } from '#model/protocol.ts';
+import { isPlacement } from '#model/servers.ts';
 import { printPlan } from '#model/text.ts';
 import type { Planned, Scenario } from '#model/trace.ts';
 import { LIMITS, type World } from '#model/world.ts';
@@ -152,8 +153,8 @@ class PlannedRun implements Situation {
   }
 
   accepts(line: Planned): boolean {
-    const clientLines = this.scenario.plan.filter(([, { type }]) => type === 'client');
-    return keepValidLines(this.plugin, this.scenario, [...clientLines, line]).includes(line);
+    const placements = this.scenario.plan.filter(([, choice]) => isPlacement(choice));
+    return keepValidLines(this.plugin, this.scenario, [...placements, line]).includes(line);
   }
 
   add(line: Planned): void {

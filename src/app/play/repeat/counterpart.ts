@@ -7,9 +7,9 @@ import { viewOf } from '#app/plugins/plugin-view.ts';
 import { planLineProblem } from '#app/share/plan-line-problem.ts';
 import { problemIn } from '#app/share/scenario.ts';
 import type { Choice } from '#model/choice.ts';
-import { clientsIn } from '#model/clients.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { FIXED_LANGUAGE } from '#model/language.ts';
+import { withCurrentNodes } from '#model/servers.ts';
 import type { Scenario } from '#model/trace.ts';
 import type { Moment, Packet, World } from '#model/world.ts';
 
@@ -24,7 +24,7 @@ export interface Situation extends Setup {
 
 /** Returns null if the other run has no such message, node or command. */
 export function counterpart(choice: Choice, from: Situation, to: Situation): Choice | null {
-  const scenario = { ...to.scenario, clients: clientsIn(to.world, to.scenario) };
+  const scenario = withCurrentNodes(to.scenario, to.world);
   if (choice.type === 'request') {
     const request = readdressRequest(choice, from, to);
     return isUnderstood({ ...to, scenario }, request) ? request : null;

@@ -2,6 +2,7 @@
 import { renameNodes } from '#model/choice-nodes.ts';
 import type { Choice } from '#model/choice.ts';
 import type { NodeId } from '#model/protocol.ts';
+import { serversIn } from '#model/servers.ts';
 import { sideOf } from './cast.ts';
 import type { Situation } from './counterpart.ts';
 
@@ -10,10 +11,10 @@ type Fault = 'down' | 'paused' | 'isolated';
 /** Returns the server that has the fault only in `to`, if `node` has it only in `from`. Otherwise it returns `node`. */
 export function followFault(node: NodeId, fault: Fault, from: Situation, to: Situation): NodeId {
   const has = (at: Situation, id: NodeId): boolean =>
-    at.scenario.servers.includes(id) &&
+    serversIn(at.world, at.scenario).includes(id) &&
     (fault === 'isolated' ? sideOf(at, id).length === 1 : at.world.nodes[id]!.status === fault);
   if (!has(from, node) || has(to, node)) return node;
-  return to.scenario.servers.find((id) => has(to, id) && !has(from, id)) ?? node;
+  return serversIn(to.world, to.scenario).find((id) => has(to, id) && !has(from, id)) ?? node;
 }
 
 export function followRepair(choice: Choice, from: Situation, to: Situation): Choice {

@@ -8,6 +8,7 @@ import { nodesOf, renameNodes } from '#model/choice-nodes.ts';
 import { CATEGORY, type Choice, type ChoiceOf } from '#model/choice.ts';
 import type { LinkId } from '#model/ids.ts';
 import type { NodeId } from '#model/protocol.ts';
+import { serversIn } from '#model/servers.ts';
 import { print } from '#model/text.ts';
 import { endsOf, linkId, type Packet } from '#model/world.ts';
 import { isMajority, leads, membersAmong, sideOf, type Cast } from './cast.ts';
@@ -50,14 +51,14 @@ const UNCHANGED: Miss = { kind: 'unchanged' };
 /** Gives each server among `nodes` a partner, or says why it has none. A repair does not care who leads. */
 export function matchTargets(nodes: Nodes, isRepairing: boolean, casting: Casting): Miss | null {
   const { from, to, cast, ignoresLeader = isRepairing } = casting;
-  const targets = nodes.filter((id) => from.scenario.servers.includes(id));
+  const targets = nodes.filter((id) => serversIn(from.world, from.scenario).includes(id));
   cast.match(from, to, targets);
   const unmatched = targets.find((id) => {
     const partner = cast.partnerOf(id);
     return partner === undefined || (!ignoresLeader && leads(from, id) !== leads(to, partner));
   });
   if (unmatched === undefined) return null;
-  const hasLeader = to.scenario.servers.some((id) => leads(to, id));
+  const hasLeader = serversIn(to.world, to.scenario).some((id) => leads(to, id));
   return leads(from, unmatched) && !hasLeader ? { kind: 'no-leader' } : { kind: 'no-part', node: unmatched };
 }
 
@@ -76,7 +77,7 @@ function isRepair(choice: Choice): boolean {
 /** The server whose Isolate button would make this choice. */
 export function isolatedBy(choice: Choice, { scenario, world }: Situation): NodeId | undefined {
   if (choice.type !== 'partition' && choice.type !== 'cut') return undefined;
-  return scenario.servers.find((id) => {
+  return serversIn(world, scenario).find((id) => {
     const isolation = isolateNode(world, id);
     return isolation !== null && print(isolation) === print(choice);
   });
@@ -91,18 +92,18 @@ function recastPartition(choice: Partition, { from, to, cast, ignoresLeader }: C
   const singles = sides.filter((side) => side.length === 1).flat();
   cast.match(from, to, [...leaders, ...singles], [...onePerSide, ...(sides[majority] ?? [])]);
   const partnersOf = (nodes: Nodes): NodeId[] =>
-    nodes.flatMap((id) => (from.scenario.servers.includes(id) ? (cast.partnerOf(id) ?? []) : id));
+    nodes.flatMap((id) => (serversIn(from.world, from.scenario).includes(id) ? (cast.partnerOf(id) ?? []) : id));
   const lacksLeader = leaders.length > 0 && !partnersOf(leaders).some((id) => leads(to, id));
   if (lacksLeader && !ignoresLeader) return { kind: 'no-leader' };
 
   const groups = choice.groups.map(partnersOf);
   const sizeOf = (group: Nodes): number => membersAmong(to, group).length;
-  const matched = partnersOf(from.scenario.servers);
+  const matched = partnersOf(serversIn(from.world, from.scenario));
   const named = choice.groups.flat();
   const isBridge = (id: NodeId): boolean => !named.includes(id) && from.world.nodes[id]!.status === 'up';
   const closed = groups.filter((_, index) => !sides[index]!.some((id) => sideOf(from, id).some(isBridge)));
   // A server without a partner would connect the sides, so it joins one, unless the original left them connected too.
-  for (const id of to.scenario.servers.filter((one) => !matched.includes(one))) {
+  for (const id of serversIn(to.world, to.scenario).filter((one) => !matched.includes(one))) {
     const reachable = closed.filter((group) => group.some((one) => sideOf(to, id).includes(one)));
     const [smallest] = reachable.toSorted((a, b) => sizeOf(a) - sizeOf(b));
     (reachable.find((group) => group === groups[majority]) ?? smallest)?.push(id);
@@ -117,14 +118,14 @@ function recastPartition(choice: Partition, { from, to, cast, ignoresLeader }: C
 function asPartition(links: readonly LinkId[], { scenario, world }: Situation): Partition | null {
   const isApart = (a: NodeId, b: NodeId): boolean =>
     isCut(world.links, a, b) || (links.includes(linkId(a, b)) && links.includes(linkId(b, a)));
-  const sides = groupsOf(scenario.servers, isApart);
-  const sidesBefore = groupsOf(scenario.servers, (a, b) => isCut(world.links, a, b));
+  const sides = groupsOf(serversIn(world, scenario), isApart);
+  const sidesBefore = groupsOf(serversIn(world, scenario), (a, b) => isCut(world.links, a, b));
   if (links.length <= 2 || sides.length === sidesBefore.length) return null;
-  const clients = Object.keys(world.nodes).filter((id) => !scenario.servers.includes(id));
+  const clients = Object.keys(world.nodes).filter((id) => !serversIn(world, scenario).includes(id));
   const reachesOnly = (client: NodeId, side: Nodes): boolean =>
     sides.every((other) => other.some((id) => !isApart(client, id)) === (other === side));
   const groups = sides.map((side) => [...side, ...clients.filter((id) => reachesOnly(id, side))]);
-  const cutOff = clients.filter((client) => scenario.servers.every((id) => isApart(client, id)));
+  const cutOff = clients.filter((client) => serversIn(world, scenario).every((id) => isApart(client, id)));
   return { type: 'partition', groups: cutOff.length === 0 ? groups : [...groups, cutOff] };
 }
 
@@ -167,7 +168,7 @@ function endsFor(link: LinkId, links: readonly LinkId[], at: Situation): readonl
     const side = whole.filter((id) => id !== peer);
     const isAcross = side.length === whole.length;
     const isCovered = side.every((id) => links.includes(linkOf(id))) && (side.length > 1 || isAcross);
-    return { node, side: isCovered && at.scenario.servers.includes(node) ? side : null };
+    return { node, side: isCovered && serversIn(at.world, at.scenario).includes(node) ? side : null };
   };
   return [endAt(sender, receiver, (id) => linkId(id, receiver)), endAt(receiver, sender, (id) => linkId(sender, id))];
 }
@@ -178,7 +179,7 @@ function recastMessage(choice: Extract<Choice, { packet: unknown }>, { from, to,
   if (packet === undefined) return { kind: 'no-message' };
   cast.match(from, to, [packet.from, packet.to]);
   const hasRoleOf = (id: NodeId, other: NodeId): boolean =>
-    from.scenario.servers.includes(id) && to.scenario.servers.includes(other)
+    serversIn(from.world, from.scenario).includes(id) && serversIn(to.world, to.scenario).includes(other)
       ? cast.fits(from, id, to, other) && leads(from, id) === leads(to, other)
       : id === other;
   const partnersIn = (other: Packet): number =>

@@ -15,6 +15,7 @@ import { serversInRole } from '#kernel/plan.ts';
 import { LEADER, type Choice, type ChoiceOf } from '#model/choice.ts';
 import { freeClientNames } from '#model/clients.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
+import { serversIn } from '#model/servers.ts';
 import { parse, print } from '#model/text.ts';
 import { endsOf, type Moment, type World } from '#model/world.ts';
 import { isResized, type Cast } from './cast.ts';
@@ -164,7 +165,7 @@ export function repeatChoice(choice: Choice, casting: Casting): readonly Choice[
   const isOtherSystem = from.scenario.protocol !== to.scenario.protocol || from.scenario.config !== to.scenario.config;
   if (isOtherSystem && 'packet' in choice && [from, to].every(({ world }) => dropsLastMessage(world, choice)))
     return loseLastMessages(choice.packet, from, to) ?? { kind: 'no-message' };
-  const shared = from.scenario.servers.filter((id) => to.scenario.servers.includes(id));
+  const shared = serversIn(from.world, from.scenario).filter((id) => serversIn(to.world, to.scenario).includes(id));
   const adapted = addNodes(
     removeNodes(followRepair(choice, from, to), ownSpares(from, to)),
     ownSpares(to, from),

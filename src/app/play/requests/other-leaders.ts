@@ -5,6 +5,7 @@ import { momentOf } from '#app/state.ts';
 import type { ChoiceOf } from '#model/choice.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { runningAmong } from '#model/reach.ts';
+import { serversIn } from '#model/servers.ts';
 import { routeTyped, type TypedRequest } from './send.ts';
 
 export interface OtherLeaders {
@@ -22,7 +23,9 @@ export function findOtherLeaders(lab: Lab, typed: TypedRequest): OtherLeaders | 
   const { to, held } = routeTyped(lab, typed).choices.at(-1) as ChoiceOf<'request'>;
   const { protocol } = plugin;
   if (typed.to !== null || (to === undefined && !held)) return null;
-  const leaders = runningAmong(world, scenario.servers).filter((id) => protocol.leads(world.nodes[id]!.state) !== null);
+  const leaders = runningAmong(world, serversIn(world, scenario)).filter(
+    (id) => protocol.leads(world.nodes[id]!.state) !== null,
+  );
   const destination = held ? null : to!;
   const isRival = (id: NodeId): boolean =>
     destination === null

@@ -1,10 +1,10 @@
 /** Adapts a scenario to a different number of servers, keeping the parts that still apply. */
 import { replay } from '#kernel/replay.ts';
-import { withPlannedClients } from '#model/clients.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Scenario } from '#model/trace.ts';
 import { planLineProblem } from '#app/share/plan-line-problem.ts';
 import { assemble, problemIn } from '#app/share/scenario.ts';
+import { withPlannedNodes } from '#model/servers.ts';
 
 /**
  * Drops the disks of removed servers, and the plan lines and settings that refer to them. If the nodes cannot start with the remaining
@@ -38,12 +38,8 @@ export function resized(plugin: ProtocolPlugin, given: Scenario, servers: number
 }
 
 export function keepValidLines(plugin: ProtocolPlugin, scenario: Scenario, plan: Scenario['plan']): Scenario['plan'] {
-  const withClients = withPlannedClients(
-    plugin.protocol,
-    scenario,
-    plan.filter(([, { type }]) => type === 'client'),
-  );
-  return plan.filter(([, choice]) => problemIn(() => planLineProblem(plugin, withClients, choice)) === null);
+  const withAdded = withPlannedNodes(plugin.protocol, scenario, plan);
+  return plan.filter(([, choice]) => problemIn(() => planLineProblem(plugin, withAdded, choice)) === null);
 }
 
 /** Whether every node starts without an error. */

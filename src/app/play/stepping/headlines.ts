@@ -6,6 +6,7 @@ import type { Reading } from '#app/narration/rounds/reading.ts';
 import type { Branch } from '#app/run/branch.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { contactsOf, runningAmong } from '#model/reach.ts';
+import { serversIn } from '#model/servers.ts';
 import type { Round } from '#model/story/story.ts';
 import type { NodeView } from '#model/view.ts';
 import type { World } from '#model/world.ts';
@@ -18,9 +19,9 @@ export interface Leader {
 }
 
 /** The running servers that are shown in this tone. There are none in a subject without elections. */
-function serversIn(tone: NodeView['tone'], { voice }: Reading, world: World): readonly Leader[] {
+function serversWithTone(tone: NodeView['tone'], { voice }: Reading, world: World): readonly Leader[] {
   if (voice.roundTable?.electsLeaders !== true) return [];
-  return runningAmong(world, voice.scenario.servers).flatMap((node) => {
+  return runningAmong(world, serversIn(world, voice.scenario)).flatMap((node) => {
     const look = voice.plugin.views[voice.language].node(world.nodes[node]!, node);
     return look.tone === tone ? [{ node, epoch: look.epoch ?? 0 }] : [];
   });
@@ -28,7 +29,7 @@ function serversIn(tone: NodeView['tone'], { voice }: Reading, world: World): re
 
 /** The servers that think they lead at event `seq`, with the latest epoch first. */
 export function leadersAt(reading: Reading, branch: Branch, seq: number): readonly Leader[] {
-  return serversIn('leading', reading, branch.moments[seq]!.world).toSorted((a, b) => b.epoch - a.epoch);
+  return serversWithTone('leading', reading, branch.moments[seq]!.world).toSorted((a, b) => b.epoch - a.epoch);
 }
 
 /** Whether an elected leader has yet to establish its epoch, as in ZAB's discovery phase. */
@@ -37,27 +38,28 @@ export function isProspective({ plugin, moments }: Branch, seq: number, node: No
 }
 
 export function isLeaderless(reading: Reading, world: World): boolean {
-  return reading.voice.roundTable?.electsLeaders === true && serversIn('leading', reading, world).length === 0;
+  return reading.voice.roundTable?.electsLeaders === true && serversWithTone('leading', reading, world).length === 0;
 }
 
 /** It ignores changes of membership, which is good enough for pacing. */
 function hasMajority({ voice: { scenario } }: Reading, world: World, node: NodeId): boolean {
-  return 2 * contactsOf(world, node, scenario.servers).length > scenario.servers.length;
+  const servers = serversIn(world, scenario);
+  return 2 * contactsOf(world, node, servers).length > servers.length;
 }
 
 /** Whether a majority lacks a leader that serves. */
 function needsLeader(reading: Reading, world: World): boolean {
   const { plugin, scenario, roundTable } = reading.voice;
   if (roundTable?.electsLeaders !== true) return false;
-  const isLed = serversIn('leading', reading, world).some(
+  const isLed = serversWithTone('leading', reading, world).some(
     ({ node }) => hasMajority(reading, world, node) && plugin.protocol.serves?.(world.nodes[node]!.state) !== false,
   );
-  return !isLed && runningAmong(world, scenario.servers).some((node) => hasMajority(reading, world, node));
+  return !isLed && runningAmong(world, serversIn(world, scenario)).some((node) => hasMajority(reading, world, node));
 }
 
 /** Whether a majority, or a server that can reach one, has yet to find its leader. */
 export function awaitsLeader(reading: Reading, world: World): boolean {
-  const seeking = serversIn('seeking', reading, world);
+  const seeking = serversWithTone('seeking', reading, world);
   return needsLeader(reading, world) || seeking.some(({ node }) => hasMajority(reading, world, node));
 }
 
@@ -79,8 +81,8 @@ export function isNews(reading: Reading, branch: Branch, round: Round): boolean 
   // A candidate that is cut off keeps raising its term, so only its first attempt counts.
   const [before, after] = [was, world].map((one) =>
     JSON.stringify([
-      serversIn('leading', reading, one).map(({ node }) => node),
-      serversIn('seeking', reading, one).length > 0,
+      serversWithTone('leading', reading, one).map(({ node }) => node),
+      serversWithTone('seeking', reading, one).length > 0,
     ]),
   );
   if (before !== after) return true;

@@ -1,6 +1,6 @@
 /** Prints and reads the text of the Action field, which uses the page's words, such as `write x = 2 on n3`. */
 import { isCommand, typedCommand } from '#app/play/faults/typed-command.ts';
-import { clientsOf, type Branch } from '#app/run/branch.ts';
+import type { Branch } from '#app/run/branch.ts';
 import type { Step } from '#app/run/steps.ts';
 import {
   planErrorSentence,
@@ -12,7 +12,6 @@ import { problemIn } from '#app/share/scenario.ts';
 import { buttonOf, choiceFor } from '#app/share/step-lines.ts';
 import { nodesOf } from '#model/choice-nodes.ts';
 import { ALL_WRITES, type Choice, type ChoiceOf } from '#model/choice.ts';
-import { withPlannedClients } from '#model/clients.ts';
 import { printLinks } from '#model/link-text.ts';
 import { UnknownActionError } from '#model/plan-syntax-error.ts';
 import {
@@ -24,6 +23,7 @@ import {
 } from '#model/plan-words.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { sentence, type Sentence } from '#model/sentence.ts';
+import { withPlannedNodes, serversOf, withCurrentNodes } from '#model/servers.ts';
 import { assignmentsIn } from '#model/strings/en-phrases.ts';
 import { isVerb, parse, print } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';
@@ -61,7 +61,8 @@ export function printAction(branch: Branch, step: Step): string {
 /** Uses the most readable text that is read as the same request. */
 function printRequest(branch: Branch, request: ChoiceOf<'request'>): string {
   const { node, to, command } = request;
-  const { servers, clients } = branch.scenario;
+  const { clients } = branch.scenario;
+  const servers = serversOf(branch);
   const assignments = assignmentsIn(command);
   const words = assignments === null ? command.replace(/^get (?=\S+$)/, 'read ') : `write ${assignments.join(', ')}`;
   const isSenderImplied = USUAL_REQUEST.test(words) && !servers.includes(node) && clients.length === 1;
@@ -113,20 +114,20 @@ export function readAction(branch: Branch, typed: string): Action | Sentence {
   const { plugin } = branch;
   const text = typed.trim();
   if (text === '') return sentence((language) => stepStrings[language].errors.noAction);
-  const scenario = { ...branch.scenario, clients: clientsOf(branch) };
+  const scenario = withCurrentNodes(branch.scenario, branch.moments.at(-1)!.world);
   try {
     requireValue(SENDER.exec(text)?.[2] ?? text);
     const request = readRequest(branch, text);
     if (request === null && holdsSeveralRequests(text))
       return sentence((language) => stepStrings[language].errors.oneRequest);
     const action = request ?? { choices: splitActions(text).map((part) => readLine(scenario, part)) };
-    const withClients = withPlannedClients(
+    const withAdded = withPlannedNodes(
       plugin.protocol,
       scenario,
       action.choices.map((choice) => [0, choice]),
     );
     for (const choice of action.choices) requireWholeOperation(plugin, choice);
-    const problems = action.choices.map((choice) => planLineProblem(plugin, withClients, choice));
+    const problems = action.choices.map((choice) => planLineProblem(plugin, withAdded, choice));
     return problems.find((problem) => problem !== null) ?? action;
   } catch (error) {
     return suggestRequest(plugin, scenario, NO_TIME + text) ?? explainError(branch, scenario, error);

@@ -27,6 +27,7 @@ import { CATEGORY } from '#model/choice.ts';
 import { isTrafficRequest, stopsRequests } from '#model/clients.ts';
 import type { Conclusion, Rank } from '#model/story/conclusion.ts';
 import { reaches } from '#model/reach.ts';
+import { serversOf } from '#model/servers.ts';
 import type { Round, TurningPoint } from '#model/story/story.ts';
 import type { Scripted } from '#model/trace.ts';
 import { wasPlanned, type Moment } from '#model/world.ts';
@@ -71,7 +72,7 @@ export async function findTurningPoint(
 function stepsShownIn(voice: Voice, run: Branch, round: Round): readonly Step[] {
   return shownSentences(voice, beatsOfRounds.get(round) ?? [])
     .flatMap(({ beats, text }) => beats.map((beat) => ({ ...beat, text: readable(run, text) })))
-    .filter(({ node }) => run.scenario.servers.includes(node))
+    .filter(({ node }) => serversOf(run).includes(node))
     .toSorted((a, b) => a.seq - b.seq);
 }
 
@@ -87,7 +88,10 @@ function lateArrival(voice: Voice, run: Branch, rounds: readonly Round[]): Turni
   });
   const arrival = moments
     .slice(script.at(-1)![0] + 1)
-    .findLast(({ packet, node }) => packet !== null && touched.includes(packet.id) && scenario.servers.includes(node!));
+    .findLast(
+      ({ packet, node }) =>
+        packet !== null && touched.includes(packet.id) && serversOf({ scenario, moments }).includes(node!),
+    );
   if (arrival === undefined) return null;
   const { seq } = arrival.world;
   const index = indexOfRound(rounds, seq);

@@ -12,6 +12,7 @@ import { clientsIn } from '#model/clients.ts';
 import { pluginFor, type ProtocolPlugin } from '#model/plugin.ts';
 import type { Language } from '#model/language.ts';
 import type { Effect, NodeId, Plain } from '#model/protocol.ts';
+import { serversIn } from '#model/servers.ts';
 import { print } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';
 import { wasPlanned, type Loss, type Moment, type Packet, type World } from '#model/world.ts';
@@ -69,6 +70,12 @@ export function runOf(
 export function clientsOfRun({ scenario, events }: Run): readonly NodeId[] {
   const last = events.at(-1);
   return last === undefined ? scenario.clients : clientsIn(last.moment.world, scenario);
+}
+
+/** All servers of the run, including those that were added during it. */
+export function serversOfRun({ scenario, events }: Run): readonly NodeId[] {
+  const last = events.at(-1);
+  return last === undefined ? scenario.servers : serversIn(last.moment.world, scenario);
 }
 
 function* eventsOf(plugin: ProtocolPlugin, initial: CheckState, moments: Iterable<Moment>): Generator<Event> {

@@ -16,6 +16,7 @@ import {
   messageText,
   placeOf,
   violationText,
+  serversOfRun,
   type Event,
   type Format,
   type Run,
@@ -34,7 +35,7 @@ export class MermaidWriter {
 
   constructor(run: Run, isShown: (id: NodeId) => boolean = () => true) {
     const clients = clientsOfRun(run).filter(isShown);
-    const servers = run.scenario.servers.filter(isShown);
+    const servers = serversOfRun(run).filter(isShown);
     this.run = run;
     this.names = new Participants([...clients, ...servers]);
     this.head = [

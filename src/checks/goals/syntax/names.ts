@@ -1,8 +1,8 @@
 /** Validates the names in a goal, because a goal with an unknown name would silently never be reached. */
 import { nodesOf } from '#model/choice-nodes.ts';
 import { CATEGORY } from '#model/choice.ts';
-import { withPlannedClients } from '#model/clients.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
+import { withPlannedNodes } from '#model/servers.ts';
 import type { Goal } from '#model/story/guide.ts';
 import { isVerb, parseStart } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';
@@ -23,9 +23,9 @@ export function checkGoal(goal: Goal, subject: Subject): void {
 function checkCondition(condition: Condition, { plugin, scenario }: Subject): void {
   const { kind, text, node, peer, client, choice, note, rule, outcome, servers } = condition;
   if (kind === 'moved') throw goalError((strings) => strings.onlyPlacement);
-  const { clients } = withPlannedClients(plugin.protocol, scenario);
+  const { servers: known, clients } = withPlannedNodes(plugin.protocol, scenario);
   for (const id of choice === undefined ? [node, peer] : nodesOf(parseStart(choice)))
-    if (id !== undefined) requireName('node', id, [...scenario.servers, ...clients]);
+    if (id !== undefined) requireName('node', id, [...known, ...clients]);
   if (client !== undefined) requireName('client', client, clients);
   if (note !== undefined) requireName('note', note, Object.keys(plugin.notes));
   if (rule !== undefined)
@@ -37,8 +37,7 @@ function checkCondition(condition: Condition, { plugin, scenario }: Subject): vo
   if (outcome !== undefined)
     requireName('outcome', outcome, ['ok', 'fail', 'unknown', ...(kind === 'any' ? ['open'] : [])]);
   for (const action of listedActions(condition)) requireName('action', action, Object.keys(CATEGORY).filter(isVerb));
-  if (Number(servers) > scenario.servers.length)
-    throw goalError((strings) => strings.tooManyServers(text, scenario.servers.length));
+  if (Number(servers) > known.length) throw goalError((strings) => strings.tooManyServers(text, known.length));
   checkProperty(condition, plugin);
   checkSetting(condition, plugin);
 }

@@ -148,3 +148,13 @@ test('a leader that was cut off survives hundreds of abandoned reads', () => {
   expect(now.servers['n1']).toMatchObject({ status: 'up' });
   expect(old.servers['n1']).toMatchObject({ error: expect.stringContaining('effects') });
 });
+
+test('a late copy of a refused request does not add a server that has started since', () => {
+  const [now, old] = runBoth(
+    'log-unknown-server',
+    `${N1_LEADS}; ${lateAttempt('add n4')}; 2s server n4 at n1; 6s heal`,
+  );
+  expect([now.outcomes, old.outcomes]).toEqual([['fail'], ['fail']]);
+  expect(now.servers['n1']).toMatchObject({ configuration: 'n1,n2,n3' });
+  expect(old.servers['n1']).toMatchObject({ configuration: 'n1,n2,n3,n4' });
+});

@@ -56,6 +56,11 @@ export const RAFT_CORRECTIONS = {
     since: 9,
     text: 'A Raft leader answers a repeated registration with the session that it has already opened, so that retries do not evict the sessions in use.',
   },
+  'log-unknown-server': {
+    since: 16,
+    protects: ['ExactlyOnce'],
+    text: 'A Raft leader logs its refusal to add a server that does not exist, so that a late copy of the request does not add it once it has started.',
+  },
 } as const satisfies Corrections;
 
 export const lacks = correctionChecker<keyof typeof RAFT_CORRECTIONS>();

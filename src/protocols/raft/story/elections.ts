@@ -2,6 +2,7 @@
 import { joinSentences } from '#base/prose.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { contactsOf } from '#model/reach.ts';
+import { serversIn } from '#model/servers.ts';
 import type { Line } from '#model/story/story.ts';
 import type { Moment } from '#model/world.ts';
 import { isQuorum, isVoter } from '#protocols/raft/node/configuration.ts';
@@ -28,7 +29,7 @@ export function deposerAt({ world, node, packet }: Moment): NodeId {
 
 /** Candidates that cannot reach a majority are narrated once, without their terms and their few votes. */
 function isHopeless(candidate: NodeId, { world, scenario, state }: RaftScene): boolean {
-  const contacts = contactsOf(world, candidate, scenario.servers);
+  const contacts = contactsOf(world, candidate, serversIn(world, scenario));
   // A voter may not know the candidate's configuration yet.
   const { config } = world.nodes[candidate]!.state ?? state;
   return !isQuorum(state.env, config, (node) => contacts.includes(node));
@@ -43,12 +44,12 @@ function splitAmong(term: number, { world, scenario, state }: RaftScene): readon
     if (durable === null || durable.currentTerm < term) return world.nodes[voter]!.status !== 'down';
     return durable.currentTerm > term || (durable.votedFor ?? candidate) === candidate;
   };
-  const rivals = scenario.servers.filter((id) => {
+  const rivals = serversIn(world, scenario).filter((id) => {
     const durable = diskOf(id);
     return durable?.currentTerm === term && durable.votedFor === id;
   });
   const canWin = (id: NodeId): boolean => isQuorum(state.env, state.config, (voter) => mayVoteFor(id, voter));
-  return rivals.length > 1 && !scenario.servers.some(canWin) ? rivals : [];
+  return rivals.length > 1 && !serversIn(world, scenario).some(canWin) ? rivals : [];
 }
 
 /** The part that all responses to a candidate share. */

@@ -2,6 +2,7 @@
 import type { EndOfRun, Statement } from '#model/story/conclusion.ts';
 import type { Language } from '#model/language.ts';
 import { contactsOf, runningAmong } from '#model/reach.ts';
+import { serversIn } from '#model/servers.ts';
 import { halves, majority } from '#protocols/raft/node/configuration.ts';
 import type { Durable, Message, ServerState, State } from '#protocols/raft/node/state.ts';
 import { raftConclusionStrings } from '#protocols/raft/strings/en-conclusion.ts';
@@ -10,9 +11,10 @@ import { memoryOf } from '#protocols/raft/verify/records.ts';
 import { settledConfig } from './members.ts';
 
 export function tellStalledChange(
-  { world, scenario: { servers }, observed }: EndOfRun<State, Message, Durable, RaftObserved>,
+  { world, scenario, observed }: EndOfRun<State, Message, Durable, RaftObserved>,
   language: Language,
 ): readonly Statement[] {
+  const servers = serversIn(world, scenario);
   if (settledConfig(world, servers) !== null) return [];
   const changing = runningAmong(world, servers)
     .map((node) => memoryOf(world.nodes[node])!)

@@ -5,9 +5,10 @@
 import { CATEGORY, type Choice } from '#model/choice.ts';
 import type { Moment, World } from '#model/world.ts';
 
-/** True for a fault, a repair or a torn step; false for normal events, backups and client requests. */
+/** True for a fault, a repair, a new server or a torn step; false for normal events, backups and client requests. */
 export function isInterference(choice: Choice | null): boolean {
   if (choice === null || choice.type === 'skip' || choice.type === 'audit' || choice.type === 'backup') return false;
+  if (choice.type === 'server') return true;
   const category = CATEGORY[choice.type];
   return category === 'fault' || category === 'repair' || ('cut' in choice && choice.cut !== undefined);
 }

@@ -13,6 +13,7 @@ import { cardStrings } from '#ui/run/ask/strings/en.ts';
 import { askAbout } from '#ui/run/asking.ts';
 import { useNow } from '#ui/run/now.ts';
 import { readQuestion } from '#app/play/ask/question-text.ts';
+import { serversOf } from '#model/servers.ts';
 import { useControl } from '#ui/run/use-controller.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
@@ -26,7 +27,7 @@ import own from './WitnessNarration.module.css';
 /** The card opens again, so that the other ending is one click away. */
 async function askAgain(lab: Lab, { question }: ShownWitness): Promise<void> {
   if (question === POSSIBLE) return backToQuestion(lab);
-  const { verb, subject, literal } = readQuestion(question, lab.store.getState().branch.scenario.servers);
+  const { verb, subject, literal } = readQuestion(question, serversOf(lab.store.getState().branch));
   await backToQuestion(lab);
   askAbout(lab, verb === 'leader' ? { subject, isServer: true } : { subject: literal });
 }

@@ -5,6 +5,7 @@ import { hasQuestions, loadInquire } from '#app/play/ask/load-inquiry.ts';
 import { readQuestion } from '#app/play/ask/question-text.ts';
 import type { LabState } from '#app/state.ts';
 import { TextError } from '#model/sentence.ts';
+import { serversOf } from '#model/servers.ts';
 import { sentenceOnPage } from '#model/setting-titles.ts';
 import { askAbout } from '#ui/run/asking.ts';
 import { createEntry, type Entry } from './entry.ts';
@@ -25,7 +26,7 @@ export function useTypedQuestion({
       .catch(() => {});
   }, [hasRun, branch, cursor]);
   return (typed) => {
-    const { verb, subject } = readQuestion(typed, branch.scenario.servers);
+    const { verb, subject } = readQuestion(typed, serversOf(branch));
     if (inquiry === null || verb === null) return null;
     // "lost update" is a search, although Paxos could take the second word for a value.
     const listed = inquiry.list().filter((one) => one.toLowerCase() === `${verb} ${subject.toLowerCase()}`);

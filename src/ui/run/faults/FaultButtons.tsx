@@ -30,6 +30,7 @@ import type { ComponentType, ReactNode } from 'react';
 import { hasQuestions } from '#app/play/ask/load-inquiry.ts';
 import type { Fault, FaultId } from '#app/play/faults/faults.ts';
 import type { NodeId } from '#model/protocol.ts';
+import { serversOf } from '#model/servers.ts';
 import { explainRefusal } from '#model/strings/strings.ts';
 import { askAbout } from '#ui/run/asking.ts';
 import controls from '#ui/shared/theme/controls.module.css';
@@ -154,7 +155,7 @@ export function FaultButtons({ target, children }: { readonly target: FaultTarge
 function ElectionQuestion({ node }: { readonly node: NodeId }) {
   const lab = useLab();
   const { canWin } = useStrings(faultStrings);
-  const canAsk = useLabState(({ branch }) => hasQuestions(branch) && branch.scenario.servers.includes(node));
+  const canAsk = useLabState(({ branch }) => hasQuestions(branch) && serversOf(branch).includes(node));
   if (useView().asksAboutElections !== true || !canAsk) return null;
   return (
     <button type="button" className={styles.button} onClick={() => askAbout(lab, { subject: node, isServer: true })}>

@@ -6,6 +6,7 @@ import { pendingSyncsIn } from '#app/run/disk-syncs.ts';
 import { refusalOf } from '#app/state.ts';
 import { cutToColumns } from '#base/display-width.ts';
 import type { ChoiceOf } from '#model/choice.ts';
+import { serversOf } from '#model/servers.ts';
 import { explainRefusal } from '#model/strings/strings.ts';
 import type { Packet } from '#model/world.ts';
 import { useNow, type Now } from '#ui/run/now.ts';
@@ -95,7 +96,7 @@ function Inboxes({ flights, syncs, now }: InboxesProps) {
       <MessageRow
         key={keyOfFlight(flight)}
         {...{ packet, name, colour }}
-        isReply={isReply(look, !now.branch.scenario.servers.includes(packet.to))}
+        isReply={isReply(look, !serversOf(now.branch).includes(packet.to))}
         text={withFate(epoch === null ? words : `${words} · ${epoch}`, flight, stage.strings)}
         fate={lost !== null ? 'lost' : held ? 'held' : undefined}
         cannotDeliver={whyNot('deliver', packet)}

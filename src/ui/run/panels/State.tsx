@@ -1,6 +1,7 @@
 /** The State tab: the selected node or message, or else all servers, and the plugin's tables. */
 import { rosterOf } from '#app/plugins/plugin-view.ts';
 import type { Panel } from '#model/panels/panels.ts';
+import { serversIn } from '#model/servers.ts';
 import { useNow } from '#ui/run/now.ts';
 import { lazyPart, LazyPart } from '#ui/shared/loading/lazy.tsx';
 import { useLabState, useStrings, useView } from '#ui/shared/use-lab.ts';
@@ -40,7 +41,7 @@ function Servers({ tables }: { readonly tables: readonly Panel[] }) {
   const strings = useStrings(panelStrings);
   const { branch, world } = useNow();
   const { offstage } = rosterOf(branch, world);
-  const servers = branch.scenario.servers.filter((id) => !offstage.includes(id));
+  const servers = serversIn(world, branch.scenario).filter((id) => !offstage.includes(id));
   return (
     <>
       <Group title={strings.servers}>

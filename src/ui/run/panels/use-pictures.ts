@@ -1,6 +1,7 @@
 import { useStore } from 'zustand';
 import { panelIdsIn, scenarioPictureOf } from '#app/screen/scenario-picture.ts';
 import { mainPanelOf } from '#model/panels/main-panel.ts';
+import { serversIn } from '#model/servers.ts';
 import { useNow } from '#ui/run/now.ts';
 import { useOpenQuestion } from '#ui/run/use-controller.ts';
 import { useLab, useLabState, useProtocolStrings, useStrings, useView } from '#ui/shared/use-lab.ts';
@@ -17,7 +18,7 @@ export function usePictures(): Division {
   const panels = usePanels();
   const { branch, world } = useNow();
   const { pictures, state } = dividePanels(panels, mainPanelOf(view, panels), tabs.allOf);
-  if (!haveEpochs(view, world, branch.scenario.servers)) return { pictures, state };
+  if (!haveEpochs(view, world, serversIn(world, branch.scenario))) return { pictures, state };
   const title = pictures.some((picture) => picture.title === tabs.terms(epoch)) ? tabs.overTime : tabs.terms(epoch);
   return { pictures: [...pictures, { id: TERMS, title, panels: [] }], state };
 }

@@ -10,6 +10,7 @@ import { panelStrings } from '#ui/run/panels/strings/en.ts';
 import { cutToWidth, textWidth } from '#base/text-width.ts';
 import type { Palette } from '#ui/shared/drawing/palette.ts';
 import { epochInk } from '#app/plugins/epoch-colours.ts';
+import { serversOf } from '#model/servers.ts';
 import { MARGIN } from './footer.ts';
 import { boxesOf, foldLogs, type LogBox } from './log-boxes.ts';
 import { pictureStrings } from './strings/en.ts';
@@ -29,7 +30,7 @@ export function logsOf({ branch, cursor, language }: LabState): LogPanel | null 
 
 /** Leaves room for every server, so that all frames of an animation have the same size. */
 export function logsHeight(state: LabState): number {
-  return logsOf(state) === null ? 0 : (state.branch.scenario.servers.length + 3) * ROW_PX + MARGIN / 2;
+  return logsOf(state) === null ? 0 : (serversOf(state.branch).length + 3) * ROW_PX + MARGIN / 2;
 }
 
 type Mark = LogBox['mark'] | ReturnType<typeof marksToExplain>[number];
@@ -46,7 +47,7 @@ function drawBox(mark: Mark, box: Box, colour: string): SVGElement {
 }
 
 function drawKey({ language, branch }: LabState, hasArguments: boolean, colour: string): readonly SVGElement[] {
-  const y = (branch.scenario.servers.length + 2) * ROW_PX + 8;
+  const y = (serversOf(branch).length + 2) * ROW_PX + 8;
   let next = MARGIN;
   return (['committed', ...marksToExplain(hasArguments, [])] as const).flatMap((mark) => {
     const [x, label] = [next, panelStrings[language].logs.states[mark]];

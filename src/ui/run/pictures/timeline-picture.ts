@@ -12,6 +12,7 @@ import { paint } from '#ui/run/timeline/diagram/paint.ts';
 import { sceneOf } from '#ui/run/timeline/diagram/scene-of.ts';
 import type { Scene } from '#ui/run/timeline/diagram/scene.ts';
 import { extendTracks, tracksOf, type Tracks } from '#app/play/tracks/tracks.ts';
+import { serversOf } from '#model/servers.ts';
 import { timelineStrings } from '#ui/run/timeline/strings/en.ts';
 import { alongOf, write } from '#ui/shared/drawing/sheet.ts';
 import type { Paper } from './paper.ts';
@@ -32,7 +33,7 @@ const PADDING_PX = 20;
 const FLAG_LABEL_PX = 170;
 
 export function timelineHeight({ branch }: LabState): number {
-  return Math.max(250, 78 + 38 * (branch.scenario.servers.length + clientsOf(branch).length));
+  return Math.max(250, 78 + 38 * (serversOf(branch).length + clientsOf(branch).length));
 }
 
 export function drawTimeline(

@@ -3,6 +3,7 @@ import { rosterOf } from '#app/plugins/plugin-view.ts';
 import type { LabState } from '#app/state.ts';
 import { withLabel } from '#base/prose.ts';
 import { cutToWidth } from '#base/text-width.ts';
+import { serversIn, serversOf } from '#model/servers.ts';
 import type { StageView } from '#model/stage-view.ts';
 import type { Palette } from '#ui/shared/drawing/palette.ts';
 import { MARGIN } from './footer.ts';
@@ -14,7 +15,7 @@ const FONT_SIZE_PX = 15;
 
 /** Leaves room for every server, so that all frames of an animation have the same size. */
 export function valuesHeight({ branch }: LabState): number {
-  return Math.ceil(branch.scenario.servers.length / COLUMNS) * ROW_PX + MARGIN;
+  return Math.ceil(serversOf(branch).length / COLUMNS) * ROW_PX + MARGIN;
 }
 
 export function drawValues(
@@ -25,7 +26,7 @@ export function drawValues(
 ): SVGElement[] {
   const { world } = branch.moments[cursor]!;
   const { members } = rosterOf(branch, world);
-  const lines = branch.scenario.servers.flatMap((id) => {
+  const lines = serversIn(world, branch.scenario).flatMap((id) => {
     const { values } = stage.server(world.nodes[id]!, id, branch.checkStates[cursor]!.observed);
     const text = values.map((value) => value.text).join(' · ');
     return text === '' && !members.includes(id) ? [] : [withLabel(id, text || '–')];

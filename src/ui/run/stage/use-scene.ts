@@ -46,7 +46,7 @@ export function useScene(setting: Setting, focus: Focus | null): Scene {
       ),
     [branch, cursor, focus, offstage],
   );
-  const cluster = clusterOf(branch);
+  const cluster = clusterOf(branch, world);
   const pairs = useStable(
     linkedPairs(cluster, setting.cast.clients, world.links).filter((pair) => areDrawn(offstage, ...pair)),
   );

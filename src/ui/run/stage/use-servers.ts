@@ -36,6 +36,6 @@ export function useServers(): readonly Server[] {
 
 export function useGroups(): Groups {
   const { links } = useLabState(momentOf).world;
-  const servers = useLabState(({ branch }) => clusterOf(branch).servers);
+  const servers = useLabState((state) => clusterOf(state.branch, momentOf(state).world).servers);
   return groupsOf(servers, (a, b) => isCut(links, a, b));
 }

@@ -132,7 +132,14 @@ function why(
   { client, invoked }: Waiting,
   strings: StripStrings,
 ): string {
-  return waitingReason(branch.moments, cursor, clusterOf(branch).servers, client, invoked.seq, strings.reasons);
+  return waitingReason(
+    branch.moments,
+    cursor,
+    clusterOf(branch, branch.moments[cursor]!.world).servers,
+    client,
+    invoked.seq,
+    strings.reasons,
+  );
 }
 
 function waitingStrings(now: Now, strings: StripStrings): readonly string[] {

@@ -7,6 +7,7 @@ import { print } from '#model/text.ts';
 import type { MessageView, View } from '#model/view.ts';
 import type { Packet } from '#model/world.ts';
 import { flagOf } from '#app/play/tracks/faults.ts';
+import { serversOf } from '#model/servers.ts';
 import { matchesOf, type Matches } from './filter.ts';
 import type { TimelineStrings } from './strings/en.ts';
 
@@ -116,7 +117,7 @@ const known = new WeakMap<Branch['moments'], { query: string; view: View; upTo: 
  * Returns the matching seqs below `length` in ascending order. When the run grows, only the new events are searched.
  */
 export function matchingEvents(branch: Branch, length: number, view: View, query: string): readonly number[] {
-  const [{ servers }, clients] = [branch.scenario, clientsOf(branch)];
+  const [servers, clients] = [serversOf(branch), clientsOf(branch)];
   const found = known.get(branch.moments);
   const memo = found?.query === query && found.view === view ? found : { query, view, upTo: 0, seqs: [] };
   known.set(branch.moments, memo);

@@ -10,6 +10,7 @@ import { FIXED_LANGUAGE } from '#model/language.ts';
 import { serverOf } from '#model/operation.ts';
 import { isLinkOpen, reaches } from '#model/reach.ts';
 import { resultText } from '#model/result.ts';
+import { serversOf } from '#model/servers.ts';
 import { assignmentsIn, keyReadBy } from '#model/strings/en-phrases.ts';
 import type { Moment } from '#model/world.ts';
 
@@ -29,9 +30,9 @@ export function isAwaited({ client, invoked, returned }: Operation, moments: rea
 
 /** The operation of the user's last request to a client before event `seq`. */
 export function lastRequestIn(branch: Branch, seq: number, operations: readonly Operation[]): Operation | null {
-  const { script, scenario, moments } = branch;
+  const { script, moments } = branch;
   const index = script.findLastIndex(
-    ([at, , one]) => at < seq && one.type === 'request' && !scenario.servers.includes(one.node),
+    ([at, , one]) => at < seq && one.type === 'request' && !serversOf(branch).includes(one.node),
   );
   if (index < 0) return null;
   // Switching traffic off only ends the experiment of the action before it.

@@ -3,6 +3,7 @@ import type { MissingMajority } from '#app/narration/rounds/strings/en-conclusio
 import { serversAsked, type Operation } from '#model/operation.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { contactsOf, runningAmong } from '#model/reach.ts';
+import { serversIn } from '#model/servers.ts';
 import type { EndOfRun, Summary, Voters } from '#model/story/conclusion.ts';
 import type { Moment, World } from '#model/world.ts';
 
@@ -25,7 +26,9 @@ export function findMissingMajority(
   const request = { client, asked: serversAsked(operation, moments) };
   const changes = moments.slice(invoked.seq, returned.seq).filter((one, index) => index === 0 || mayChangeReach(one));
   const periods = changes.flatMap(({ world }, index) => {
-    const [missing] = votersFor(command, world).flatMap((one) => examine(world, scenario.servers, one, request) ?? []);
+    const [missing] = votersFor(command, world).flatMap(
+      (one) => examine(world, serversIn(world, scenario), one, request) ?? [],
+    );
     return missing === undefined
       ? []
       : [{ missing, length: (changes[index + 1]?.world.now ?? returned.at) - world.now }];

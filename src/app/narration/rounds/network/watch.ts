@@ -8,6 +8,7 @@ import { joinSentences } from '#base/prose.ts';
 import type { PacketId } from '#model/ids.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { isLinkOpen } from '#model/reach.ts';
+import { serversIn } from '#model/servers.ts';
 import { isBufferOverflow, isOverLimit, type Moment, type Packet, type World } from '#model/world.ts';
 import { isCopy, isLate, isOld, isRejected } from './arrivals.ts';
 import { findWait, isTimeout, lookOf } from './awaited.ts';
@@ -129,7 +130,7 @@ export class NetworkWatch {
   private takeExample(was: World): boolean {
     const { arrival, voice } = this;
     const { moment } = this.trail!;
-    if (arrival === null || !this.addsRounds() || !voice.scenario.servers.includes(moment.node!)) return false;
+    if (arrival === null || !this.addsRounds() || !serversIn(was, voice.scenario).includes(moment.node!)) return false;
     const { message, seq, channel } = moment.packet!;
     const { kind } = lookOf(voice, message);
     const example = `${arrival} ${kind}`;

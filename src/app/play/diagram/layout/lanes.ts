@@ -5,6 +5,7 @@ import { clientsOf } from '#app/run/branch.ts';
 import { isCut } from '#app/run/sides.ts';
 import { cachedPerObject } from '#base/maps.ts';
 import type { NodeId } from '#model/protocol.ts';
+import { serversIn } from '#model/servers.ts';
 import type { Moment, NodeRecord } from '#model/world.ts';
 import { between, type Excerpt } from './excerpt.ts';
 import type { Message } from './messages.ts';
@@ -36,12 +37,13 @@ export const isBar = ({ shape }: LaneState): boolean => shape !== 'line' && shap
 /** The servers and then the clients. A spare server has a lane only if something happens to it. */
 export function listLanes(excerpt: Excerpt, messages: readonly Message[]): readonly Lane[] {
   const { branch, tracks, rounds, start, end, horizon } = excerpt;
-  const { servers } = tracks.view.cluster?.(branch.checkStates[horizon]!.observed) ?? branch.scenario;
+  const cluster = tracks.view.cluster?.(branch.checkStates[horizon]!.observed);
+  const servers = cluster?.servers ?? serversIn(branch.moments[end]!.world, branch.scenario);
   const narrated = rounds.flatMap(({ events }) => events);
   const members = [start - 1, end].flatMap((seq) => rosterOf(branch, branch.moments[seq]!.world).members);
   const talking = new Set(messages.flatMap(({ from, to, isQuiet }) => (isQuiet ? [] : [from, to])));
   const isAffected = (id: NodeId, { node, world }: Moment): boolean =>
-    node === id || world.nodes[id]!.status === 'paused' || members.every((member) => isCut(world.links, id, member));
+    node === id || world.nodes[id]?.status === 'paused' || members.every((member) => isCut(world.links, id, member));
   const takesPart = (id: NodeId): boolean =>
     members.includes(id) || talking.has(id) || narrated.some((seq) => isAffected(id, branch.moments[seq]!));
   const nodes = [...servers.filter(takesPart), ...clientsOf(branch, horizon)];

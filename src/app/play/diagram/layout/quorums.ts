@@ -3,6 +3,7 @@ import { groupOf } from '#app/narration/rounds/beat-text.ts';
 import type { Beat } from '#app/narration/rounds/beats.ts';
 import { cachedPerObject } from '#base/maps.ts';
 import type { NodeId } from '#model/protocol.ts';
+import { serversOf } from '#model/servers.ts';
 import { linkId } from '#model/world.ts';
 import type { Excerpt } from './excerpt.ts';
 import type { Mark } from './marks.ts';
@@ -68,7 +69,7 @@ const knownCounts = cachedPerObject(() => new Map<string, readonly NodeId[]>());
 /** The servers in the node's counter after event `seq`. */
 function countedBy({ branch, stage, tracks }: Excerpt, node: NodeId, seq: number): readonly NodeId[] {
   const record = branch.moments[seq]!.world.nodes[node];
-  if (record === undefined || !branch.scenario.servers.includes(node)) return [];
+  if (record === undefined || !serversOf(branch).includes(node)) return [];
   const known = knownCounts(tracks);
   const key = `${seq} ${node}`;
   if (!known.has(key)) {

@@ -5,6 +5,7 @@ import { linesAhead, waitsForLeader } from '#model/detours.ts';
 import type { Language } from '#model/language.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { contactsOf, runningAmong } from '#model/reach.ts';
+import { serversIn } from '#model/servers.ts';
 import type { Prediction } from '#model/story/story.ts';
 import type { Scenario } from '#model/trace.ts';
 import { isStopped, linkId, type World } from '#model/world.ts';
@@ -17,13 +18,13 @@ import { outlookStrings, type Obstacle } from '#protocols/shared/kit/strings/en-
 /** One sentence for each client whose pending, queued or planned request goes to a server that it cannot reach. */
 export function unreachedServers(world: World, scenario: Scenario, language: Language): readonly Prediction<never>[] {
   const strings = outlookStrings[language];
-  const running = runningAmong(world, scenario.servers);
+  const running = runningAmong(world, serversIn(world, scenario));
   return runningAmong(world, clientsIn(world, scenario)).flatMap((client) => {
     const contacts = contactsOf(world, client, running);
     // The narrator reports a client that is cut off from every server.
     if (contacts.length === 0) return [];
     const isUnreached = (node: NodeId | null): node is NodeId =>
-      node !== null && scenario.servers.includes(node) && !contacts.includes(node);
+      node !== null && serversIn(world, scenario).includes(node) && !contacts.includes(node);
     const state = world.nodes[client]!.state as ClientState;
     const awaited = awaitedServer(world, state);
     if (isUnreached(awaited)) return [fact(strings.waitsFor(client, awaited, obstacleAt(world, awaited)))];

@@ -3,6 +3,7 @@ import { nextNumber, type ActionContext, type ActionOffer } from '#model/actions
 import { clientsIn, hasSession, isSendingTraffic } from '#model/clients.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { isInMinority } from '#model/reach.ts';
+import { serversIn } from '#model/servers.ts';
 
 export function keyValueOffers(to: NodeId, { scenario, world, used, keys }: ActionContext): readonly ActionOffer[] {
   if (world.nodes[to]!.status === 'down') return [];
@@ -12,7 +13,7 @@ export function keyValueOffers(to: NodeId, { scenario, world, used, keys }: Acti
   // Traffic writes 1, 4, 7 and so on to x, and the user's write should be told apart from those.
   const value = hasTraffic && next % 3 === 1 ? next + 1 : next;
   // A minority cannot open a session, so only a client that has one gets as far as sending its write.
-  const preferred = isInMinority(world, to, scenario.servers)
+  const preferred = isInMinority(world, to, serversIn(world, scenario))
     ? clientsIn(world, scenario).filter((id) => hasSession(world, id))
     : [];
   return [

@@ -2,10 +2,11 @@
 import type { Route, RouteContext } from '#model/actions.ts';
 import type { Env, NodeId } from '#model/protocol.ts';
 import { contactsOf, runningAmong } from '#model/reach.ts';
+import { serversIn } from '#model/servers.ts';
 
 /** The route to any running server. */
 export function anyServer({ world, scenario }: RouteContext): Route {
-  return { servers: runningAmong(world, scenario.servers) };
+  return { servers: runningAmong(world, serversIn(world, scenario)) };
 }
 
 /** The route to the running servers for which `isEnough` holds. `contacts` includes the server itself. */
@@ -13,7 +14,7 @@ export function serversWithQuorum<S extends { readonly kind: string }>(
   { world, scenario }: RouteContext<S>,
   isEnough: (state: Extract<S, { readonly kind: 'server' }>, contacts: readonly NodeId[]) => boolean,
 ): Route {
-  const running = runningAmong(world, scenario.servers);
+  const running = runningAmong(world, serversIn(world, scenario));
   const stateOf = (id: NodeId) => world.nodes[id]!.state as Extract<S, { readonly kind: 'server' }>;
   return { servers: running.filter((id) => isEnough(stateOf(id), contactsOf(world, id, running))), fallbacks: running };
 }

@@ -13,7 +13,8 @@ import {
 import type { Language } from '#model/language.ts';
 import { serversAsked } from '#model/operation.ts';
 import type { NodeId } from '#model/protocol.ts';
-import { contactsOf, runningAmong } from '#model/reach.ts';
+import { contactsOf, isInMinority, runningAmong } from '#model/reach.ts';
+import { serversIn } from '#model/servers.ts';
 import type { Prediction } from '#model/story/story.ts';
 import { serverStatusStrings } from '#model/strings/en-server-status.ts';
 import type { Moment } from '#model/world.ts';
@@ -49,7 +50,7 @@ function joinStatements(statements: readonly Statement[]): readonly Statement[] 
 
 export function tellStopped({ world, scenario }: EndOfRun, language: Language): readonly Statement[] {
   return (['down', 'paused'] as const).flatMap((status) => {
-    const nodes = scenario.servers.filter((node) => world.nodes[node]!.status === status);
+    const nodes = serversIn(world, scenario).filter((node) => world.nodes[node]!.status === status);
     if (nodes.length === 0) return [];
     return [{ rank: 'state', text: serverStatusStrings[language][status](nodes), isBare: true }];
   });
@@ -77,7 +78,7 @@ export function summariseLeadership(
   const strings = serverConclusionStrings[language];
   const { world, scenario } = end;
   const outlook = end.outlook as readonly Prediction<MajorityExpectation>[];
-  const running = runningAmong(world, scenario.servers);
+  const running = runningAmong(world, serversIn(world, scenario));
   const epochOf = (node: NodeId): string => leadership.epochText(leadership.leads(node)!);
   const [leader = null, ...rivals] = running
     .filter((node) => leadership.leads(node) !== null)
@@ -165,7 +166,7 @@ function suggestionsFor(
 
 /** Explains why the user's read has no result, if its server has been without a majority from the request on. */
 function tellUnservedRead(
-  { lastRequest, moments, scenario: { servers } }: EndOfRun,
+  { lastRequest, moments, scenario }: EndOfRun,
   leadership: Leadership,
   stuck: Nodes,
   language: Language,
@@ -174,9 +175,9 @@ function tellUnservedRead(
   const { op, client, invoked } = lastRequest;
   const [node] = serversAsked(lastRequest, moments);
   if (node === undefined || !stuck.includes(node)) return [];
-  const isInMinority = ({ world }: Moment): boolean =>
-    contactsOf(world, node, [client]).length > 0 && 2 * contactsOf(world, node, servers).length <= servers.length;
-  if (!moments.slice(invoked.seq).every(isInMinority)) return [];
+  const isStranded = ({ world }: Moment): boolean =>
+    contactsOf(world, node, [client]).length > 0 && isInMinority(world, node, serversIn(world, scenario));
+  if (!moments.slice(invoked.seq).every(isStranded)) return [];
   const text = serverConclusionStrings[language][
     leadership.leads(node) === null ? 'readWithoutLeader' : 'readUnconfirmed'
   ](node, client);

@@ -3,6 +3,7 @@ import type { EndOfRun, Statement } from '#model/story/conclusion.ts';
 import type { Language } from '#model/language.ts';
 import type { Env, NodeId } from '#model/protocol.ts';
 import type { CellStatus, Questioner } from '#model/question.ts';
+import { serversIn } from '#model/servers.ts';
 import { initialEntryStrings, type NamedEntry } from '#protocols/shared/kit/strings/en-initial-entries.ts';
 import { keepsRules } from './conditions.ts';
 
@@ -15,7 +16,7 @@ export function argueFates(end: EndOfRun<{ readonly env: Env }>, questioner: Que
     (one) => scenario.servers.includes(one.node!) && one.world.nodes[one.node!]!.state !== null,
   );
   if (booted === undefined || !end.isPredictable || !keepsRules(scenario, ...questioner.harmless)) return () => null;
-  const { env } = booted.world.nodes[booted.node!]!.state!;
+  const env = { ...booted.world.nodes[booted.node!]!.state!.env, servers: serversIn(world, scenario) };
   const questions = questioner.at({ env, start: moments[0]!.world, world, observed, past: () => moments });
   return (subject) => {
     const status = questions.statusOf(subject);

@@ -4,6 +4,7 @@ import type { EndOfRun, Summary, WriteStatus } from '#model/story/conclusion.ts'
 import type { Language } from '#model/language.ts';
 import type { NodeId, OpId } from '#model/protocol.ts';
 import { contactsOf, runningAmong } from '#model/reach.ts';
+import { serversIn, serversOf } from '#model/servers.ts';
 import type { Prediction } from '#model/story/story.ts';
 import type { Moment, World } from '#model/world.ts';
 import type { Explained } from '#model/wording.ts';
@@ -92,7 +93,7 @@ export function decideFates<S, M, D>(
   return ({ op }) => {
     const write = trace(op);
     if (write === null) return null;
-    const servers = end.scenario.servers.filter((node) => write.holds(end.world, node));
+    const servers = serversOf(end).filter((node) => write.holds(end.world, node));
     switch (write.stage) {
       case 'committed':
         return { ...tellCommit(write, servers), executions: executed.get(op)?.size ?? 1 };
@@ -136,7 +137,7 @@ function explainUncommitted(
   if (!isHalted && holders.length > 0 && holders.every((node) => minority.includes(node)))
     return (writes) => strings.inMinority(writes, holders);
   // Until a majority has the write, it is not only waiting for disks.
-  const isReplicated = !isHalted && 2 * holders.length > end.scenario.servers.length;
+  const isReplicated = !isHalted && 2 * holders.length > serversOf(end).length;
   const unsynced = isReplicated ? runningAmong(end.world, holders).filter((node) => isUnsynced?.(node)) : [];
   return (writes) =>
     unsynced.length === 0 ? strings.uncommitted(writes, holders) : strings.unsynced(writes, unsynced);
@@ -164,7 +165,7 @@ function tookOnlyCopy<S, M, D>(
   now: World<S, M, D>,
   node: NodeId,
 ): boolean {
-  if (scenario.servers.some((other) => other !== node && holds(now, other))) return false;
+  if (serversIn(now, scenario).some((other) => other !== node && holds(now, other))) return false;
   const crash = moments.findLastIndex(({ world }) => world.seq < now.seq && world.nodes[node]!.status !== 'down');
   return moments
     .slice(crash + 1, now.seq)

@@ -19,7 +19,7 @@ const LETTERS = ['A', 'B', 'C', 'D'];
 export function PartitionDialog() {
   const lab = useLab();
   const strings = useStrings(dialogStrings).partition;
-  const servers = useLabState((state) => clusterOf(state.branch).servers);
+  const servers = useLabState((state) => clusterOf(state.branch, momentOf(state).world).servers);
   const shapes = shapesOf(lab.store.getState());
   const drawn = useServers().map(({ id }) => id);
   const middle = Math.floor(drawn.length / 2);

@@ -2,11 +2,12 @@
 import { splitRemarks } from '#app/share/plan-remarks.ts';
 import { checkedPlan } from '#app/share/scenario.ts';
 import type { LoadError } from '#app/share/strings/load-error.ts';
-import { withPlannedClients } from '#model/clients.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { timerText } from '#model/protocol-strings.ts';
 import type { Language } from '#model/language.ts';
+import { withPlannedNodes } from '#model/servers.ts';
 import { sentenceOnPage } from '#model/setting-titles.ts';
+import { readPlanned } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';
 
 export interface Misfit {
@@ -26,10 +27,15 @@ export function misfitsOf(
   noTimer: (name: string, known: readonly string[]) => string,
 ): readonly Misfit[] {
   const protocolStrings = plugin.strings[language];
-  const withClients = withPlannedClients(plugin.protocol, scenario);
+  const withAdded = withPlannedNodes(plugin.protocol, scenario);
   return splitRemarks([plan]).plan.flatMap((text, index): readonly Misfit[] => {
     const loadErrors: LoadError[] = [];
-    const [planned] = checkedPlan(loadErrors, plugin, withClients, [text]);
+    const [, typed] = readPlanned(text) ?? [];
+    // The server that a line adds does not exist before it.
+    const isOwn = (id: string): boolean =>
+      typed?.type === 'server' && typed.node === id && !scenario.servers.includes(id);
+    const servers = withAdded.servers.filter((id) => !isOwn(id));
+    const [planned] = checkedPlan(loadErrors, plugin, { ...withAdded, servers }, [text]);
     const [loadError] = loadErrors;
     if (loadError?.kind === 'bad-plan')
       return [{ line: index + 1, why: sentenceOnPage(loadError.detail, language, plugin), blocks: true }];

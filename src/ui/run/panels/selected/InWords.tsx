@@ -7,6 +7,7 @@ import { FIXED_LANGUAGE } from '#model/language.ts';
 import type { Panel } from '#model/panels/panels.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { valueInPageNotation } from '#app/plugins/page-notation.ts';
+import { serversOf } from '#model/servers.ts';
 import { useNow } from '#ui/run/now.ts';
 import { panelStrings } from '#ui/run/panels/strings/en.ts';
 import { useNarratedStageView } from '#ui/run/stage-view.ts';
@@ -69,7 +70,7 @@ export function NodeInWords({ node, tables }: { readonly node: NodeId; readonly 
   const record = world.nodes[node]!;
   const { role, epoch, badges = [], holds } = useView().node(record, node);
   const stage = useNarratedStageView();
-  const summary = branch.scenario.servers.includes(node) ? stage.server(record, node, checkState.observed) : null;
+  const summary = serversOf(branch).includes(node) ? stage.server(record, node, checkState.observed) : null;
   const isInTable = tables.some(
     (table) => table.type === 'table' && STORE_TABLES.has(table.id) && table.rows.some((row) => row.node === node),
   );

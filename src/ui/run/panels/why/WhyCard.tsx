@@ -7,6 +7,7 @@ import { useMemo, useState } from 'react';
 import { isAttached } from '#app/run/branch.ts';
 import { promiseStrings, verdictAt } from '#app/narration/verdicts/verdict.ts';
 import { joinSentences } from '#base/prose.ts';
+import { serversOf } from '#model/servers.ts';
 import { operationsIn, ToOperations } from '#ui/run/panels/clients/ToOperations.tsx';
 import { wrongText } from '#ui/run/panels/clients/wrong-text.ts';
 import { GlossaryText } from '#ui/shared/glossary/GlossaryText.tsx';
@@ -94,7 +95,7 @@ export function WhyCard() {
           <LatestInput />
         </LazyPart>
       )}
-      {event.node !== null && now.branch.scenario.servers.includes(event.node) && (
+      {event.node !== null && serversOf(now.branch).includes(event.node) && (
         <p className={styles.toCode}>
           <SourceLink />
         </p>

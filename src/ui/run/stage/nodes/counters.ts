@@ -4,6 +4,7 @@ import type { Box, Point, Size } from '#base/geometry.ts';
 import { displayWidth } from '#base/display-width.ts';
 import type { Counter, StageView } from '#model/stage-view.ts';
 import type { NodeId } from '#model/protocol.ts';
+import { serversIn } from '#model/servers.ts';
 import type { Round, Tally } from '#model/story/story.ts';
 import type { Now } from '#ui/run/now.ts';
 import { boxAt, crosses, isFree } from '#ui/run/stage/geometry/free-space.ts';
@@ -62,8 +63,8 @@ export function completedCounter(
   const last = Math.min(cursor, round.to);
   for (let seq = last; seq >= Math.max(1, round.from, last - LOOK_BACK); seq--) {
     const { node, packet } = branch.moments[seq]!;
-    if (node === null || !branch.scenario.servers.includes(node)) continue;
     const { world } = branch.moments[seq - 1]!;
+    if (node === null || !serversIn(world, branch.scenario).includes(node)) continue;
     const { counter } = stageView.server(world.nodes[node]!, node, branch.checkStates[seq - 1]!.observed);
     if (counter?.need !== quorum.need || counter.old?.need !== quorum.old?.need || isReached(counter)) continue;
     // In a user's protocol, several servers count at once, and a message from a member of the quorum need not count.

@@ -24,6 +24,7 @@ import { onThemeChange, paletteOf, type Palette } from '#ui/shared/drawing/palet
 import type { Scene } from './scene.ts';
 import { sceneOf } from './scene-of.ts';
 import { extendTracks, tracksOf, type Tracks } from '#app/play/tracks/tracks.ts';
+import { serversOf } from '#model/servers.ts';
 import { clamped, following, panned, SCALE, timeAt, zoomed } from '#ui/shared/drawing/viewport.ts';
 import type { TimelineStrings } from '#ui/run/timeline/strings/en.ts';
 import { alongOf } from '#ui/shared/drawing/sheet.ts';
@@ -193,7 +194,7 @@ export class Diagram {
   }
 
   private matchesFor(query: string, { branch }: LabState): Matches {
-    const nodes = [...branch.scenario.servers, ...clientsOf(branch)];
+    const nodes = [...serversOf(branch), ...clientsOf(branch)];
     if (this.matches?.query !== query || this.matches.nodes !== nodes.join())
       this.matches = { query, nodes: nodes.join(), matches: matchesOf(query, nodes) };
     return this.matches.matches;
