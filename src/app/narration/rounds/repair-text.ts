@@ -6,7 +6,7 @@ import type { Voice } from './voice.ts';
 
 /** What the choice `heal` achieves if messages are still lost afterwards, and otherwise null. */
 export function tellPartialHeal(voice: Voice, world: World): string | null {
-  const loss = networkFaultsIn(voice, world).find(({ kind }) => kind === 'loss');
+  const loss = networkFaultsIn(voice, world).find(({ kind }) => kind === 'loss' || kind === 'lossy');
   return loss === undefined ? null : voice.strings.repairs.stillLossy(nameFault(loss, voice.language));
 }
 

@@ -4,10 +4,13 @@ import { readingOf } from '#app/narration/rounds/stops.ts';
 import { networkFaultsIn } from '#app/run/network-faults.ts';
 import { startsOfActions } from '#app/run/user-actions.ts';
 import { momentOf } from '#app/state.ts';
+import { repairsOf } from '#checks/fuzz/repairs.ts';
 import { CATEGORY, type Choice } from '#model/choice.ts';
+import { conditionsSetBy, faultsInForce, isNormal } from '#model/faults.ts';
 import { openingScenario } from '#model/scenario-preset.ts';
 import type { Round } from '#model/story/story.ts';
 import { parse, print } from '#model/text.ts';
+import { DEFAULT_NETWORK } from '#model/trace.ts';
 import type { Network, World } from '#model/world.ts';
 import raft from '#protocols/raft/index.ts';
 import { goTo, idleLab } from '#testing/app/idle-lab.ts';
@@ -38,11 +41,18 @@ async function roundsAfter(lab: Lab, seq: number): Promise<readonly Round[]> {
   return (await readingOf(branch, 'en')).whole(branch).filter(({ to }) => to > seq);
 }
 
-const conditionOf = ({ network, links, nodes, packets }: World) => ({
-  network,
-  links,
-  nodes: Object.values(nodes).map(({ status, clock }) => [status, clock.rate]),
-  held: packets.filter(({ held }) => held),
+const blank = (...fields: readonly string[]) => Object.fromEntries(fields.map((field) => [field, null]));
+
+/** Leaves out only what changes in a healthy run too, so that it includes the fields of any future fault. */
+const conditionOf = (world: World) => ({
+  ...world,
+  ...blank('seq', 'now', 'prng', 'packets', 'backups'),
+  nodes: Object.values(world.nodes).map((record) => ({
+    ...record,
+    ...blank('state', 'durable', 'unsynced', 'timers', 'sent', 'boots'),
+    clock: record.clock.rate,
+  })),
+  held: world.packets.filter(({ held }) => held),
 });
 
 /** Presses Heal, and checks that the press is one repair round and one action. */
@@ -69,6 +79,7 @@ const NAMED = [
   'duplication 10%',
   'reorder on',
   'clock n2 rate 3',
+  'slow disk n2 stuck',
 ];
 const DRAWN = ['crash n3', 'pause n2', 'cut n2>n3', 'partition n1,n2 | n3'];
 const MOMENTARY = [
@@ -97,6 +108,23 @@ describe('every kind of fault', () => {
     expect(conditionOf(worldOf(lab))).toEqual(healthy);
   });
 
+  test.each([...NAMED, ...DRAWN].filter((line) => line !== 'reorder on'))('“%s” ends before an audit', async (line) => {
+    const lab = await open([], { latency: DEFAULT_NETWORK.latency });
+    const healthy = conditionOf(worldOf(lab));
+    await make(lab, [line]);
+    await lab.chooseAll(repairsOf(worldOf(lab), []));
+    expect(conditionOf(worldOf(lab))).toEqual(healthy);
+  });
+
+  test.each([...NAMED, ...DRAWN])('“%s” sets the values that are then in force', async (line) => {
+    const lab = await open();
+    await make(lab, [line]);
+    const { network } = lab.store.getState().branch.scenario;
+    const set = conditionsSetBy(parse(line)).filter((one) => !isNormal(one, network));
+    expect(set).not.toEqual([]);
+    expect(new Set(faultsInForce(worldOf(lab), network))).toEqual(new Set(set));
+  });
+
   test.each(MOMENTARY)('“%s” leaves nothing to heal', async (line) => {
     const lab = await open();
     const healthy = conditionOf(worldOf(lab));
@@ -112,7 +140,7 @@ describe('every kind of fault', () => {
     const { name, text, details } = await pressHeal(lab);
     expect(conditionOf(worldOf(lab))).toEqual(healthy);
     expect(`${name}: ${text}`).toMatch(
-      /^Heal: The network is back to normal\. n2’s clock runs at normal speed\. n2 resumes/,
+      /^Heal: The network is back to normal\. n2’s disk is back to normal\. n2’s clock runs at normal speed\. n2 resumes/,
     );
     expect(details).toContain('Messages are no longer duplicated.');
   });

@@ -18,7 +18,7 @@ export function FaultNotice({ faults, width }: { readonly faults: readonly Netwo
   const names = faults.map((fault) => labelFault(fault, language));
   const shown = names.slice(0, width < TWO_NAMES_WIDTH ? 1 : 2);
   const open = (): void => {
-    if (faults[0]!.kind === 'heldMessages') lab.screen.drawers.setState({ tab: 'network', item: null });
+    if (faults[0]!.kind === 'hold') lab.screen.drawers.setState({ tab: 'network', item: null });
     else lab.openDialog({ type: 'network' });
   };
   return (

@@ -8,6 +8,7 @@ import type { Voice } from '#app/narration/rounds/voice.ts';
 import { choicesToEnd, healthyLatency, networkFaultsIn, type NetworkFault } from '#app/run/network-faults.ts';
 import { joinSentences } from '#base/prose.ts';
 import type { Choice } from '#model/choice.ts';
+import { conditionsSetBy, entryOf, hasSameValue } from '#model/faults.ts';
 import type { Conclusion, EndOfRun } from '#model/story/conclusion.ts';
 import { isOverLimit, type World } from '#model/world.ts';
 
@@ -28,7 +29,7 @@ export function conditionsAt(voice: Voice, { world, moments, operations }: EndOf
   const healthy = { plugin, scenario: { ...scenario, network } };
   // Held messages have a statement and an experiment of their own.
   const faults = networkFaultsIn(healthy, world)
-    .filter((fault) => fault.kind !== 'heldMessages' && (fault.kind !== 'latency' || fault.isSlow))
+    .filter(({ kind, isSlow }) => (kind === 'latency' || kind === 'slow' ? isSlow : kind !== 'hold'))
     .filter((fault) => !isBuiltIn || !scenario.plan.some(([, choice]) => stages(choice, fault)));
   const overflow = moments.find(({ losses }) => losses.some(isOverLimit));
   const fact = { rank: 'state', kind: 'open' } as const;
@@ -47,16 +48,19 @@ export function conditionsAt(voice: Voice, { world, moments, operations }: EndOf
 
 /** Built-in scenarios slow down links and clocks to arrange their events, and Heal leaves those as they are. */
 function stages(choice: Choice, fault: NetworkFault): boolean {
-  if (fault.kind === 'latency') return 'latency' in choice && String(choice.latency) === String(fault.latency);
-  return fault.kind === 'clock' && choice.type === 'clock' && choice.rate === fault.rate;
+  return (
+    entryOf(fault).heal === 'revert' &&
+    conditionsSetBy(choice).some((one) => one.kind === fault.kind && hasSameValue(one, fault))
+  );
 }
 
 function tellFaults(voice: Voice, world: World, faults: readonly NetworkFault[]): string {
   const { language } = voice;
   const named = faults.slice(0, MOST_NAMED);
-  const remarks = named.flatMap((fault) =>
-    'probability' in fault ? (tellTcp(voice, world, { type: fault.kind, probability: fault.probability }) ?? []) : [],
-  );
+  const remarks = named.flatMap(({ kind, value }) => {
+    if (kind !== 'loss' && kind !== 'lossy' && kind !== 'duplication') return [];
+    return tellTcp(voice, world, { type: kind === 'lossy' ? 'loss' : kind, probability: value! }) ?? [];
+  });
   const names = named.map((fault) => nameFault(fault, language));
   return joinSentences([conclusionStrings[language].inForce(names, faults.length - named.length), ...new Set(remarks)]);
 }

@@ -1,8 +1,10 @@
 /** Finds how long each fault of a plan was in force, from the marks of a run. */
 import type { Choice } from '#model/choice.ts';
+import { conditionsSetBy, isNormal, keyOf, type Condition, type LastingKind } from '#model/faults.ts';
+import type { LinkId } from '#model/ids.ts';
 import type { Mark } from '#model/load/load.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
-import { linkId } from '#model/world.ts';
+import { DEFAULT_NETWORK } from '#model/trace.ts';
 
 /** Harm that begins later than this after a line of the plan is not blamed on it. */
 export const ONSET_MS = 3_000;
@@ -17,74 +19,50 @@ export interface FaultPeriod {
   readonly failsRequests?: boolean;
 }
 
-/** What a line affects, such as `slow a>b`, and whether it is a fault or the end of one. */
-type Change = { readonly targets: readonly string[]; readonly isFault: boolean } & Pick<FaultPeriod, 'failsRequests'>;
+/** These rarely harm a service for as long as they last, so a period would blame them for too much. */
+const WITHOUT_PERIOD: ReadonlySet<LastingKind> = new Set(['clock', 'reorder', 'hold']);
 
-const onLinks = (kind: string, links: readonly string[], isFault: boolean): Change => ({
-  targets: links.map((link) => `${kind} ${link}`),
-  isFault,
-});
+/** The commands with which a server simulates a fault of its own. It forgets them when it crashes. */
+const FAULT_COMMANDS = ['slowdown', 'disk', 'fail'];
 
-function changeOf(choice: Choice, current: readonly string[]): Change | null {
-  switch (choice.type) {
-    case 'crash':
-      return { targets: ['node', 'slowdown', 'disk', 'fail'].map((kind) => `${kind} ${choice.node}`), isFault: true };
-    case 'restart':
-      return { targets: ['node', 'slowdown', 'disk', 'fail'].map((kind) => `${kind} ${choice.node}`), isFault: false };
-    case 'pause':
-    case 'resume':
-      return { targets: [`node ${choice.node}`], isFault: choice.type === 'pause' };
-    case 'cut':
-    case 'mend':
-      return onLinks('cut', choice.links, choice.type === 'cut');
-    case 'holdLink':
-    case 'releaseLink':
-      return onLinks('hold', choice.links, choice.type === 'holdLink');
-    case 'slow':
-      return onLinks('slow', choice.links, choice.latency !== null);
-    case 'lossy':
-      return onLinks('lossy', choice.links, (choice.loss ?? 0) > 0);
-    case 'partition': {
-      const others = (own: readonly string[]) => choice.groups.filter((group) => group !== own).flat();
-      return onLinks(
-        'cut',
-        choice.groups.flatMap((own) => own.flatMap((a) => others(own).map((b) => linkId(a, b)))),
-        true,
-      );
-    }
-    case 'heal':
-      return { targets: current.filter((target) => /^(?:cut|hold) /.test(target)), isFault: false };
-    case 'loss':
-    case 'duplication':
-      return { targets: [choice.type], isFault: choice.probability > 0 };
-    case 'latency':
-      return { targets: [choice.type], isFault: true };
-    case 'request': {
-      const [verb, value] = choice.command.trim().split(/\s+/);
-      if (verb === 'fail')
-        return { targets: [`fail ${choice.node}`], isFault: !/^(?:off|0%?)$/.test(value ?? ''), failsRequests: true };
-      if (verb !== 'slowdown' && verb !== 'disk') return null;
-      return { targets: [`${verb} ${choice.node}`], isFault: !/^(?:off|1x?)$/.test(value ?? '') };
-    }
-    default:
-      return null;
+/** Something that a line affects, such as `slow a>b`, and whether it is faulty afterwards. */
+type Change = readonly [key: string, isFault: boolean];
+
+/** The marks do not say which latency is the usual one, so every new latency begins a period. */
+function isFault(one: Condition): boolean {
+  return one.kind === 'latency' || (one.value !== 0 && !isNormal(one, DEFAULT_NETWORK));
+}
+
+function changesOf(choice: Choice, links: readonly LinkId[]): readonly Change[] {
+  if (choice.type === 'request') {
+    const [verb = '', value = ''] = choice.command.trim().split(/\s+/);
+    const normal = verb === 'fail' ? /^(?:off|0%?)$/ : /^(?:off|1x?)$/;
+    return FAULT_COMMANDS.includes(verb) ? [[`${verb} ${choice.node}`, !normal.test(value)]] : [];
   }
+  const conditions = conditionsSetBy(choice, links).filter(({ kind }) => !WITHOUT_PERIOD.has(kind));
+  const changes = conditions.map((one): Change => [keyOf(one), isFault(one)]);
+  if (choice.type !== 'crash' && choice.type !== 'restart') return changes;
+  return [...changes, ...FAULT_COMMANDS.map((verb): Change => [`${verb} ${choice.node}`, false])];
 }
 
 /** A fault is in force until later lines have repaired or replaced everything that it affects. */
 export function faultPeriods(marks: readonly Mark[]): readonly Readonly<FaultPeriod>[] {
   const periods: FaultPeriod[] = [];
   const current = new Map<string, FaultPeriod>();
+  const links = new Set<LinkId>();
   for (const mark of marks) {
     if (mark.kind !== 'plan' || mark.skipped) continue;
-    const change = changeOf(mark.choice, [...current.keys()]);
-    if (change === null) continue;
+    const { choice } = mark;
+    for (const { kind, target } of conditionsSetBy(choice))
+      if (kind === 'cut' || kind === 'holdLink') links.add(target);
+    const changes = changesOf(choice, [...links]);
     const before = new Set(current.values());
-    const period = { choice: mark.choice, from: mark.at, to: Infinity, failsRequests: change.failsRequests === true };
-    for (const target of change.targets)
-      if (change.isFault) current.set(target, period);
-      else current.delete(target);
-    if (change.isFault) periods.push(period);
+    const failsRequests = choice.type === 'request' && /^\s*fail\b/.test(choice.command);
+    const period = { choice, from: mark.at, to: Infinity, failsRequests };
+    for (const [key, isFaulty] of changes)
+      if (isFaulty) current.set(key, period);
+      else current.delete(key);
+    if (changes.some(([, isFaulty]) => isFaulty)) periods.push(period);
     for (const remaining of current.values()) before.delete(remaining);
     for (const ended of before) ended.to = mark.at;
   }
@@ -94,7 +72,7 @@ export function faultPeriods(marks: readonly Mark[]): readonly Readonly<FaultPer
 /** The lines that can do harm although nothing repairs them, such as a burst of load or an operator's command. */
 export function otherChanges(marks: readonly Mark[], clients: readonly NodeId[]): readonly FaultPeriod[] {
   return marks.flatMap((mark) => {
-    if (mark.kind !== 'plan' || mark.skipped || mark.at === 0 || changeOf(mark.choice, []) !== null) return [];
+    if (mark.kind !== 'plan' || mark.skipped || mark.at === 0 || changesOf(mark.choice, []).length > 0) return [];
     const { choice, at } = mark;
     const isChange =
       choice.type === 'request'
