@@ -22,7 +22,7 @@ const button = (page: Page, name: string) => page.getByRole('button', { name, ex
 const state = (page: Page) => bar(page).getByRole('status').first();
 /** The card of c1, once its broadcast has been acknowledged. */
 const answered = (page: Page, value: number) =>
-  page.getByRole('button', { name: 'client c1, idle' }).filter({ hasText: `broadcast ${value}` });
+  page.getByRole('button', { name: /^client c1, .*idle/ }).filter({ hasText: `broadcast ${value}` });
 
 /** Disables prefetching, which takes seconds. */
 const withoutCaching = (page: Page) => page.route('**/parts', (route) => route.fulfill({ json: [] }));
@@ -150,11 +150,11 @@ test('two pages show the same run, a reload keeps the position, and acting in th
     await expect(state(page)).toHaveText('In the past');
 
     await expect(page.getByRole('separator').first()).toBeVisible();
-    await page.getByRole('button', { name: /^node n1/ }).click({ button: 'right' });
+    await lab.node('n1').click({ button: 'right' });
     await page.getByRole('menuitem', { name: /^Crash/ }).click();
     await button(page, 'Rerun, then apply it').click();
     for (const one of [page, other.page]) {
-      await expect(one.getByRole('button', { name: 'node n1, down' })).toBeVisible();
+      await expect(one.getByRole('button', { name: /^n1, (.*, )?down/ })).toBeVisible();
       await expect(one.getByRole('button', { name: 'Branches' })).toHaveText('2/2');
     }
     await other.page.close();

@@ -26,9 +26,6 @@ export async function findings({ page }: Lab, part?: string, rules?: readonly st
       // A violation has the impact of its rule, so these rules could not report anything that counts.
       const { _audit: audit } = axe;
       const minor = audit.rules.filter(({ impact }) => impact === 'minor' || impact === 'moderate');
-      // The parts of a picture and the rows of a history are named by a phrase, not by their text (docs/page-reference.md).
-      const controls = ':not(svg *, [data-cell], [role=option])';
-      axe.configure({ rules: [{ id: 'label-content-name-mismatch', selector: controls }] });
       const { violations } = await axe.run(selector ?? document, {
         resultTypes: ['violations'],
         rules: only === undefined ? Object.fromEntries(minor.map(({ id }) => [id, { enabled: false }])) : {},

@@ -4,7 +4,7 @@ import { skipUnlessSampled } from './sampled.ts';
 
 test('the original branch is kept, and can be reopened and compared', async ({ lab, page }) => {
   await lab.openRun({ length: 200, at: 150 });
-  const leader = (await lab.leader.getAttribute('aria-label'))!.split(/[ ,]/)[1]!;
+  const leader = (await lab.leader.getAttribute('aria-label'))!.split(',')[0]!;
   await lab.node(leader).press('c');
   await lab.rests(151);
   await expect(lab.node(leader)).toHaveAccessibleName(/, down/);

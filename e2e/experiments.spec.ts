@@ -23,11 +23,11 @@ async function goOnUntil(lab: Lab, what: Locator | RegExp): Promise<void> {
   await expect(target.first()).toBeVisible();
 }
 
-test('three timeouts split the vote', async ({ lab, page }) => {
+test('three timeouts split the vote', async ({ lab }) => {
   skipUnlessSampled();
   await openStory(lab, 'raft/election-and-write');
   for (const id of ['n1', 'n2', 'n3']) await act(lab, lab.node(id), 'Time out now');
-  await expect(page.getByRole('button', { name: /^node n\d, candidate, term 1/ })).toHaveCount(3);
+  await expect(lab.nodes(/^n\d, candidate, term 1/)).toHaveCount(3);
   await goOnUntil(lab, lab.leader);
   await expect(lab.leader).not.toHaveAccessibleName(/term 1$/);
 });
@@ -37,7 +37,7 @@ test('two leaders take different writes, which can be shared and undone', async 
   await lab.waitForWorkers();
   await goOnUntil(lab, /c1 learns/);
   await lab.lasso('n3');
-  const elected = page.getByRole('button', { name: /^node n[12], leader/ });
+  const elected = lab.nodes(/^n[12], leader/);
   await goOnUntil(lab, elected);
   await act(lab, elected, 'Write x = 2 here');
   await act(lab, lab.node('n3'), 'Write x = 3 here');
@@ -92,7 +92,7 @@ test('a crashed server is removed from the ring, and a larger ring keeps those s
   await size.click();
   await page.getByRole('menuitemradio', { name: '8 servers' }).click();
   await expect(page.getByRole('button', { name: '7 servers' })).toBeVisible();
-  await expect(page.getByRole('button', { name: /^node n\d, .*down/ })).toHaveCount(1);
+  await expect(lab.nodes(/^n\d, .*down/)).toHaveCount(1);
   await lab.fromMenu('menuitem', 'Start again');
   await expect(page.getByRole('button', { name: '8 servers' })).toBeVisible();
   await lab.rests(10);

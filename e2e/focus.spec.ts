@@ -119,7 +119,7 @@ test('the card, the highlight, the focus and the shortcuts refer to the same ser
   await expect(lab.link('n1', 'n5')).toHaveAccessibleName(/cut/);
   await expect(lab.selected).toHaveCount(0);
   await expect(lab.node('n5')).toBeFocused();
-  await expect(lab.page.locator('svg [aria-pressed=true]')).toHaveAccessibleName(/^node n5/);
+  await expect(lab.page.locator('svg [aria-pressed=true]')).toHaveAccessibleName(/^n5, /);
 });
 
 test('Escape closes one layer at a time, and returns the focus to the server', async ({ lab, page }) => {

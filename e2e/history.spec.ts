@@ -135,16 +135,16 @@ test('a dropped history is checked, and mouse and keyboard navigate to the first
     'read → 12 by process 3 (event 164) is the first operation that no order explains. Just before it, the state could have been 39.',
   );
   const chosen = view.getByRole('listbox').getByRole('option', { selected: true });
-  await expect(chosen).toHaveAccessibleName(/^process 3: read → 12, .*first wrong operation$/);
+  await expect(chosen).toHaveAccessibleName(/; process 3: read → 12, .*first wrong operation$/);
 
-  await view.getByRole('option', { name: /^process 2: cas/ }).click();
-  await expect(chosen).toHaveAccessibleName(/^process 2: cas 7 → 8/);
+  await view.getByRole('option', { name: /; process 2: cas/ }).click();
+  await expect(chosen).toHaveAccessibleName(/; process 2: cas 7 → 8/);
   await expect(view).toContainText('never returned: it may take effect at any later time, or never');
   await lab.press('ArrowUp');
-  await expect(chosen).toHaveAccessibleName(/^process 1: read → 39/);
+  await expect(chosen).toHaveAccessibleName(/; process 1: read → 39/);
   await lab.press('v');
   await expect(chosen).toHaveAccessibleName(/first wrong operation$/);
-  await view.getByRole('option', { name: /^process 2: cas/ }).click();
+  await view.getByRole('option', { name: /; process 2: cas/ }).click();
   await view.getByRole('button', { name: 'Go to the first wrong operation (V)' }).click();
   await expect(chosen).toHaveAccessibleName(/first wrong operation$/);
 
@@ -152,7 +152,7 @@ test('a dropped history is checked, and mouse and keyboard navigate to the first
   await page.keyboard.type('p0 write 3');
   await expect(view.getByText('11 found')).toBeVisible();
   await lab.press('Enter');
-  await expect(chosen).toHaveAccessibleName(/^process 0: write 3,/);
+  await expect(chosen).toHaveAccessibleName(/; process 0: write 3,/);
 
   await view.getByRole('combobox', { name: 'Guarantee' }).selectOption('Sequential');
   await expect(view.getByRole('status').getByText('Sequentially consistent', { exact: true })).toBeVisible();

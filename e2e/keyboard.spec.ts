@@ -7,22 +7,22 @@ test('the keyboard alone can reach the stage, move around it, and crash and rest
   await lab.openAt(150);
   const focused = page.locator(':focus');
   const nameOfFocused = () => page.evaluate(() => document.activeElement?.getAttribute('aria-label') ?? '');
-  for (let i = 0; i < 50 && !(await nameOfFocused()).startsWith('node n1'); i++) await lab.press('Shift+Tab');
+  for (let i = 0; i < 50 && !(await nameOfFocused()).startsWith('n1, '); i++) await lab.press('Shift+Tab');
   await expect(lab.node('n1')).toBeFocused();
   await lab.press('ArrowRight');
   await expect(lab.node('n2')).toBeFocused();
   await lab.press('c');
-  await expect(lab.node('n2')).toHaveAccessibleName(/^node n2, down/);
+  await expect(lab.node('n2')).toHaveAccessibleName(/^n2, down/);
   await expect(lab.node('n2')).toBeFocused();
   await lab.press('r');
-  await expect(lab.node('n2')).toHaveAccessibleName(/^node n2, follower, term \d+$/);
+  await expect(lab.node('n2')).toHaveAccessibleName(/^n2, term \d+, follower$/);
   await lab.rests(152);
   await lab.press('Enter');
   await expect(lab.selected).toContainText('Node n2');
   await lab.press('ArrowDown');
-  await expect(focused).toHaveAccessibleName(/^(message|link)/);
+  await expect(focused).toHaveAccessibleName(/(^|, )(message|link) /);
   await lab.press('Home', 'ArrowUp');
-  await expect(focused).toHaveAccessibleName(/^(node|link)/);
+  await expect(focused).toHaveAccessibleName(/^(n\d, |client|link)/);
 });
 
 test('a digit selects a node, ? opens the help, and Escape closes it', async ({ lab, page }) => {

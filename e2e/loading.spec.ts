@@ -115,7 +115,7 @@ test('a long replay shows its progress, and no other scenario', async ({ page })
     const record = (): void => {
       const { dataset } = document.documentElement;
       if (document.querySelector('#root progress')) dataset['sawProgress'] = '';
-      if (document.querySelector('[aria-label^="node "]')) dataset['firstShown'] ??= dataset['seq'];
+      if (document.querySelector('[data-key^="node "]')) dataset['firstShown'] ??= dataset['seq'];
     };
     new MutationObserver(record).observe(document, { childList: true, subtree: true });
   });

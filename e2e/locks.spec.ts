@@ -27,7 +27,7 @@ test('a paused holder still thinks it holds the lock, and its write is refused',
   const panel = lab.picture;
   await expect(panel).toContainText('c1 is paused and still thinks it holds x; n1 granted it to c2 at 1.73 s.');
   await expect(panel.getByRole('img', { name: 'c1 and c2 both think they hold x since 1.74 s' })).toBeVisible();
-  await expect(page.getByRole('button', { name: /^client c1, paused, thinks it holds x/ })).toBeVisible();
+  await expect(page.getByRole('button', { name: /^(?=.*paused).*client c1, .*thinks it holds x/ })).toBeVisible();
   expect(await findingsLightAndDark(lab, 'main')).toEqual([]);
   await lab.openTab('State');
   await expect(page.getByRole('row', { name: /^c1 .* x .* nothing 1/ })).toBeVisible();

@@ -44,7 +44,7 @@ test('a reader of the guide crashes the leader, partitions it, and edits a step'
     await lab.settles();
     await expect(lab.next).toContainText(elect.labels[0]!);
     for (let presses = 0; presses < 3; presses++) await lab.goOn();
-    await expect(lab.leader).toHaveAccessibleName('node n3, leader, term 1');
+    await expect(lab.leader).toHaveAccessibleName('n3, leader, term 1');
     await stepUntil(lab, write.quotation);
     await lab.node('n3').click();
     await press(lab.selected, crash.labels[0]);
@@ -55,7 +55,7 @@ test('a reader of the guide crashes the leader, partitions it, and edits a step'
   await test.step('Partition the network', async ({ titlePath }) => {
     const [undo, , write, conclude, heal] = readSteps(titlePath.at(-1)!);
     await press(lab.controls, undo.labels[0]);
-    await expect(lab.leader).toHaveAccessibleName('node n3, leader, term 1');
+    await expect(lab.leader).toHaveAccessibleName('n3, leader, term 1');
     await lab.lasso('n3');
     await expect(lab.cluster).toContainText('no majority');
     await lab.node('n3').click();

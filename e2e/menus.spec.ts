@@ -90,7 +90,7 @@ test.describe('on a phone', () => {
     await page.evaluate(() => window.lab.play());
     await session.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: [{ x: clientX, y: clientY }] });
     await expect(page.getByRole('menu')).toBeVisible();
-    await page.locator('[aria-label^="node n2"]').dispatchEvent('contextmenu', { clientX, clientY });
+    await page.locator('[data-key="node n2"]').dispatchEvent('contextmenu', { clientX, clientY });
     await session.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
     await expect(lab.root).toHaveAttribute('data-status', 'paused');
     await lab.press('Escape');

@@ -6,11 +6,12 @@ import { skipUnlessSampled } from './sampled.ts';
 async function sent(lab: Lab): Promise<string> {
   await lab.openAt(150);
   await lab.stepUntil(lab.message('AppendEntries from'));
-  return (await lab.message('AppendEntries from').first().getAttribute('aria-label'))!;
+  const name = await lab.message('AppendEntries from').first().getAttribute('aria-label');
+  return /AppendEntries from .*/.exec(name!)![0];
 }
 
-/** The button with exactly this name. */
-const named = (lab: Lab, name: string) => lab.page.getByRole('button', { name, exact: true });
+/** The message whose name ends in exactly this. */
+const named = (lab: Lab, name: string) => lab.message(`${name}$`);
 
 test('by mouse: a held message stays in flight, and arrives when it is released', async ({ lab }) => {
   skipUnlessSampled();
@@ -169,7 +170,7 @@ test('the menus of a node, a link and the cluster apply faults', async ({ lab, p
   const menu = page.getByRole('menu');
   await lab.rightClick(lab.node('n3'));
   await menu.getByRole('menuitem', { name: /^Pause/ }).click();
-  await expect(lab.node('n3')).toHaveAccessibleName(/^node n3, follower, paused, term \d+$/);
+  await expect(lab.node('n3')).toHaveAccessibleName(/^n3, term \d+, follower, paused$/);
   await lab.link('n1', 'n2').focus();
   await lab.press('Shift+F10');
   await menu.getByRole('menuitem', { name: /both ways/ }).click();

@@ -33,7 +33,7 @@ async function expectMenusToOpen(browser: OtherBrowser): Promise<void> {
   await browser.evaluate(`document.querySelector('header [aria-label=Menu]').click()`);
   await expect.poll(menus).toContainEqual(expect.stringContaining('Docs'));
   const event = `new MouseEvent('contextmenu', { bubbles: true, clientX: 200, clientY: 200 })`;
-  await browser.evaluate(`document.querySelector('[aria-label^="node n1"]').dispatchEvent(${event})`);
+  await browser.evaluate(`document.querySelector('[data-key="node n1"]').dispatchEvent(${event})`);
   await expect.poll(menus).toContainEqual(expect.stringContaining('Crash'));
 }
 
@@ -148,7 +148,7 @@ for (const { name, launch, needs } of findOthers())
       await click(browser, button('Continue in a new tab'));
       await expect.poll(() => browser.switchToNewTab()).toBe(true);
       await expect
-        .poll(() => browser.evaluate(`document.querySelector('[aria-label^="node n2"]')?.ariaLabel`))
+        .poll(() => browser.evaluate(`document.querySelector('[data-key="node n2"]')?.ariaLabel`))
         .toContain('down');
       await expectMenusToOpen(browser);
     });

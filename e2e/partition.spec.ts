@@ -86,14 +86,14 @@ test('clients can write to both sides after the leader is isolated', async ({ la
   await expect(page.getByRole('button', { name: /^client c1/ })).not.toHaveAccessibleName(/waiting/);
   // The isolated leader soon steps down, so the run waits until the write is on its way.
   await page.evaluate(() => window.lab.pause());
-  const old = /^node (n\d)/.exec((await lab.leader.getAttribute('aria-label'))!)![1]!;
+  const old = /^(n\d)/.exec((await lab.leader.getAttribute('aria-label'))!)![1]!;
   // A drawn partition would put the client on one side. This one leaves it on the tear, where it reaches both.
   const others = ['n1', 'n2', 'n3', 'n4', 'n5'].filter((id) => id !== old);
   await page.evaluate((groups) => window.lab.choose({ type: 'partition', groups }), [[old], others]);
   await expect(badge(lab)).toBeVisible();
   const here = await write(lab.node(old));
   await expect(lab.entry(new RegExp(`^${old}, .*${here}, (not known to be committed|not yet)`))).toBeVisible();
-  const elected = page.getByRole('button', { name: new RegExp(`^node (?!${old})n\\d, leader, `) });
+  const elected = lab.leader.and(lab.nodes(new RegExp(`^(?!${old})`)));
   const there = await write(elected);
   expect(there).not.toBe(here);
   await expect(lab.entry(new RegExp(`^(?!${old})n\\d, .*${there}, committed`)).first()).toBeVisible();

@@ -38,7 +38,7 @@ async function scanned(page: Page, url: string): Promise<string | undefined> {
 
 test('by keyboard: SVG, PNG and GIF show the run, its caption and its link', async ({ lab, page }) => {
   await lab.openRun({ plan: '200ms partition n1,n2 | n3,n4,n5', length: 70 });
-  const nodes = (await lab.stage()).filter((name) => name.startsWith('node'));
+  const nodes = (await lab.stage()).filter((name) => /^n\d, /.test(name));
   await publish(page);
   await lab.command('Save a picture');
   const dialog = page.getByRole('dialog', { name: 'Save a picture' });
@@ -64,7 +64,10 @@ test('by keyboard: SVG, PNG and GIF show the run, its caption and its link', asy
       link: file.querySelector('a')!.getAttribute('href'),
     };
   }, svg);
-  expect(texts).toEqual(expect.arrayContaining([...nodes, `${CAPTION}\ufffd`, '200 ms']));
+  expect(texts).toEqual(expect.arrayContaining([`${CAPTION}\ufffd`, '200 ms']));
+  // A name begins with what is drawn, which depends on the stage's size.
+  const phrasesOf = (name: string): readonly string[] => name.split(', ').toSorted();
+  expect(texts.map(phrasesOf)).toEqual(expect.arrayContaining(nodes.map(phrasesOf)));
   expect(texts.join('\n')).toContain('Filled entries are committed.');
   expect(texts).toEqual(expect.arrayContaining(['committed', 'cannot be lost', 'not committed yet', 'lost']));
   expect(texts.join('\n')).not.toContain('#s=');

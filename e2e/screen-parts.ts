@@ -95,25 +95,30 @@ export class ScreenParts {
   }
 
   node(id: string): Locator {
-    return this.page.getByRole('button', { name: new RegExp(`^node ${id}, `) });
+    return this.page.getByRole('button').and(this.page.locator(`[data-key="node ${id}"]`));
+  }
+
+  /** The nodes with a matching accessible name, which begins with their visible text, as in `n3, leader, term 1`. */
+  nodes(name: RegExp): Locator {
+    return this.page.getByRole('button', { name }).and(this.page.locator('[data-key^="node "]'));
   }
 
   get leader(): Locator {
-    return this.page.getByRole('button', { name: /^node n\d, leader, term \d+$/ });
+    return this.nodes(/^(?!.*paused).*, (leader, term \d+|term \d+, leader)$/);
   }
 
   /** A message in flight, by a name like `AppendEntries from n1 to n2` or the start of one. */
   message(name: string): Locator {
-    return this.page.getByRole('button', { name: new RegExp(`^message ${name}`) });
+    return this.page.getByRole('button', { name: new RegExp(`(^|, )message ${name}`) });
   }
 
   link(a: string, b: string): Locator {
     return this.page.getByRole('button', { name: `link between ${a} and ${b}` });
   }
 
-  /** The cells of the log grid with a matching accessible name. */
+  /** The cells of the log grid with a matching accessible name. `^` stands for the end of their visible text. */
   entry(says: RegExp): Locator {
-    return this.page.getByRole('gridcell', { name: says });
+    return this.page.getByRole('gridcell', { name: afterVisibleText(says) });
   }
 
   private region(name: string): Locator {
@@ -134,4 +139,9 @@ export class ScreenParts {
   get pictureTitle(): Locator {
     return this.picture.locator('[data-title]');
   }
+}
+
+/** Moves the `^` of a pattern to the description, which follows the visible text in the name of a cell or a row. */
+export function afterVisibleText({ source, flags }: RegExp): RegExp {
+  return new RegExp(source.replace(/^\^/, '(?:^|; )'), flags);
 }

@@ -21,7 +21,7 @@ test('a crash terminates the worker, and a restart starts a new one', { tag: '@s
   await lab.node('n2').press('r');
   expect(before).not.toContain(await begun);
   await expect(lab.root).toHaveAttribute('data-workers', '6');
-  await expect(lab.node('n2')).toHaveAccessibleName(/^node n2, follower, term \d+$/);
+  await expect(lab.node('n2')).toHaveAccessibleName(/^n2, term \d+, follower$/);
 });
 
 test('moving through the timeline starts no workers', async ({ lab, page }) => {
@@ -35,7 +35,7 @@ test('moving through the timeline starts no workers', async ({ lab, page }) => {
   await lab.toStart();
   await lab.press('PageDown', 'PageDown', 'End', ',', ',', ',', '.');
   await lab.rests(150);
-  await expect(lab.node('n2')).toHaveAccessibleName(/^node n2, follower, term \d+$/);
+  await expect(lab.node('n2')).toHaveAccessibleName(/^n2, term \d+, follower$/);
   expect(woken).toEqual([]);
   expect(page.workers()).toHaveLength(5);
   // Only acting in the past restores the nodes to that point, when all six were up.

@@ -20,7 +20,7 @@ export function findControls(): readonly Control[] {
     const name = (element.ariaLabel || element.textContent || element.tagName).trim().slice(0, 60);
     if (/attach|program|download|save|export|open a file|中文/i.test(name)) return [];
     let group = element.closest('section[aria-label], [role=group][aria-label]:not(svg, g)')?.ariaLabel ?? 'other';
-    if (name.startsWith('node ')) group = 'node';
+    if (element.matches('[data-key^="node "]')) group = 'node';
     if (element.closest('[role=menu], [role=listbox], [role=dialog], [aria-label=Selected]') !== null) group = 'popup';
     if (element.hasAttribute('data-next')) group = 'next';
     return [{ x, y, name, group, isField: element.matches('input:not([type=checkbox], [type=radio], [type=range])') }];

@@ -23,7 +23,7 @@ export function summary(): Promise<readonly Figure[]> {
 async function following(page: Page, address: string): Promise<readonly Figure[]> {
   await page.goto(address);
   const shown = await page.waitForFunction(
-    () => document.querySelector('[aria-label^="message "]') !== null && performance.now(),
+    () => document.querySelector('[data-key^="packet "]') !== null && performance.now(),
   );
   const first = (await shown.jsonValue()) as number;
   // Read the stream in Node, where rendering cannot delay it. The smallest difference between the wall clock and the

@@ -97,7 +97,7 @@ async function timeOpening(): Promise<Times> {
   };
   const has = (selector: string): boolean => document.querySelector(selector) !== null;
   const next = '[data-next]:not([aria-disabled=true])';
-  const pictureMs = await waitForPaint(() => has('[aria-label^="node "]') && !has('#loading'));
+  const pictureMs = await waitForPaint(() => has('[data-key^="node "]') && !has('#loading'));
   if (!has(next)) await waitForPaint(() => has(next));
   const { time } = window.lab.store.getState();
   document.querySelector<HTMLElement>(next)!.click();

@@ -84,14 +84,14 @@ async function commitFirstWrite(page: Page): Promise<void> {
 
 async function openServerCard(page: Page): Promise<void> {
   await commitFirstWrite(page);
-  await press(page, /^node n3,/);
+  await press(page, /^n3,/);
   await page.getByRole('button', { name: /^Write x = 2/ }).waitFor();
 }
 
 async function partitionLeader(page: Page): Promise<void> {
   await commitFirstWrite(page);
   await page.evaluate(() => window.lab.choose({ type: 'partition', groups: [['n3'], ['n1', 'n2', 'c1']] }));
-  await press(page, /^node n3,/);
+  await press(page, /^n3,/);
   await press(page, /^Write x = 2/);
   await stepUntil(page, /Conclusion/);
 }

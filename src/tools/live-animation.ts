@@ -51,7 +51,7 @@ class Recording {
 
   async drawLoopAround(node: string): Promise<void> {
     const { mouse } = this.page;
-    const server = this.page.getByRole('button', { name: new RegExp(`^node ${node}, `) });
+    const server = this.page.locator(`[data-key="node ${node}"]`);
     const { x, y, width } = (await server.locator('circle').first().boundingBox())!;
     const pointsPerFrame = 3;
     for (let point = 0; point <= LOOP_FRAMES * pointsPerFrame; point++) {
@@ -84,7 +84,7 @@ export async function recordLiveCluster(page: Page): Promise<Buffer> {
   await recording.addFrames(25);
   await recording.drawLoopAround('n3');
   await recording.addFrames(3);
-  await press(/^node n3,/);
+  await press(/^n3,/);
   await recording.addFrames(6);
   await press(/^Write /);
   await recording.addUntil(/becomes the leader/);

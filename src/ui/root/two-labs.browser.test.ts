@@ -50,7 +50,7 @@ async function mount(name: string): Promise<Mounted> {
 const inside = ({ name }: Mounted) => page.getByTestId(name);
 const button = (where: Mounted, name: string) => inside(where).getByRole('button', { name, exact: true });
 const filter = (where: Mounted) => inside(where).getByRole('textbox', { name: /^Find messages/ });
-const node = (where: Mounted, id: string) => inside(where).getByRole('button', { name: new RegExp(`^node ${id},`) });
+const node = (where: Mounted, id: string) => inside(where).getByRole('button', { name: new RegExp(`^${id},`) });
 const stateOf = ({ lab }: Mounted) => lab.store.getState();
 const cursors = () => mounted.map((where) => stateOf(where).cursor);
 

@@ -2,6 +2,7 @@
 import { useEffect, useId, useRef, type KeyboardEvent } from 'react';
 import { RowList, type RowListHandle } from '#ui/shared/page/RowList.tsx';
 import { useStrings } from '#ui/shared/use-lab.ts';
+import { nameWithText } from '#ui/shared/visible-name.ts';
 import { textOf, type ChartBar, type ChartModel } from './chart/chart-model.ts';
 import styles from './histories.module.css';
 import { historyStrings } from './strings/en.ts';
@@ -100,7 +101,10 @@ function Row({
       id={id}
       role="option"
       aria-selected={selected}
-      aria-label={strings.row(row, bar.failed ? strings.failedOperation(text) : text, call, wrong)}
+      aria-label={nameWithText(
+        [call, row, text],
+        strings.row(row, bar.failed ? strings.failedOperation(text) : text, call, wrong),
+      )}
       className={styles.row}
       data-wrong={wrong || undefined}
       data-open={bar.to === null || undefined}

@@ -1,4 +1,4 @@
-/** The accessible names of the elements on the stage. They always list role, state and term, in this order. */
+/** The accessible names of the elements on the stage, which follow the text that is drawn in them. */
 import type { ProtocolStrings } from '#model/protocol-strings.ts';
 import type { NodeView } from '#model/view.ts';
 import type { Link, NodeRecord } from '#model/world.ts';
@@ -10,13 +10,9 @@ export function serverName(
   id: string,
   record: NodeRecord,
   look: NodeView,
-): string {
-  return strings.node(
-    id,
-    record.status === 'down' ? null : look.role,
-    stateName(strings, record),
-    epochName(protocolStrings, look),
-  );
+): readonly string[] {
+  const role = record.status === 'down' ? null : look.role;
+  return [id, role, stateName(strings, record), epochName(protocolStrings, look)].filter((part) => part !== null);
 }
 
 /** Returns a text such as 'term 3', or null if the node or message has no epoch. */

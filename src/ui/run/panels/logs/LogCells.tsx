@@ -4,6 +4,7 @@ import { epochColour } from '#app/plugins/epoch-colours.ts';
 import { LOSS_WEIGHT } from '#ui/run/panels/reveal.ts';
 import { cellStyle } from '#ui/run/panels/kinds/parts/cell-style.ts';
 import cells from '#ui/run/panels/kinds/parts/cells.module.css';
+import { describeCell } from '#ui/shared/visible-name.ts';
 import type { CellContent } from './cell-content.ts';
 import { isWithin, type IndexRange, type Mark } from './columns.ts';
 import styles from './LogCells.module.css';
@@ -34,7 +35,7 @@ export const Cell = memo(function Cell(props: CellProps) {
     <div
       role="gridcell"
       aria-colindex={place + 2}
-      aria-label={props.name}
+      {...describeCell([struck ?? corner, text, secondLine, tag], props.name)}
       aria-expanded={kind === 'pile' ? false : undefined}
       className={`${kind === 'empty' ? cells.empty : cells.cell} ${styles.place}`}
       data-cell={`${props.row}:${props.index}`}

@@ -15,6 +15,7 @@ import { keyOf, targetOfKey } from '#ui/run/stage/interaction/stops.ts';
 import { linkName } from '#ui/run/stage/names.ts';
 import type { StageStrings } from '#ui/run/stage/strings/en.ts';
 import { useMedia } from '#ui/shared/hooks/use-media.ts';
+import { nameByDrawnText } from '#ui/shared/visible-name.ts';
 import { isCut, type Groups, type Pair } from './groups.ts';
 import styles from './links.module.css';
 import type { LinkSymbol } from './symbols.ts';
@@ -60,6 +61,7 @@ export const Links = memo(function Links(props: Props) {
     return (
       <g
         key={key}
+        ref={nameByDrawnText([linkName(strings, a, b, there, back)])}
         className={styles.link}
         data-key={key}
         data-cut={cut}
@@ -69,7 +71,6 @@ export const Links = memo(function Links(props: Props) {
         data-chained={isChained || undefined}
         role="button"
         tabIndex={tabbable === key ? 0 : -1}
-        aria-label={linkName(strings, a, b, there, back)}
         aria-pressed={selected === key}
         aria-haspopup="menu"
       >

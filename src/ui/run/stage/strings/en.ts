@@ -16,19 +16,15 @@ const en = {
     Exclude<NodeRecord['status'], 'up'> | 'unborn',
     string
   >,
-  /** `parts` holds the role, the state and the term, in this order. */
-  node: (id: string, ...parts: readonly (string | null)[]) =>
-    [`node ${id}`, ...parts.filter((part) => part !== null)].join(', '),
   /** Precedes a client's name in its box. */
   clientWord: 'client',
-  client: (id: string, state: string | null, waiting: string | null, queue: readonly string[], holds?: string) =>
-    [
-      `client ${id}`,
-      ...(state === null ? [] : [state]),
-      ...(holds === undefined ? [] : [holds]),
-      waiting === null ? 'idle' : `waiting for ${waiting}`,
-      ...queue.map((command) => `then ${command}`),
-    ].join(', '),
+  client: (id: string, state: string | null, waiting: string | null, queue: readonly string[], holds?: string) => [
+    `client ${id}`,
+    ...(state === null ? [] : [state]),
+    ...(holds === undefined ? [] : [holds]),
+    waiting === null ? 'idle' : `waiting for ${waiting}`,
+    ...queue.map((command) => `then ${command}`),
+  ],
   status: { down: 'crashed', stopped: 'stopped', paused: 'paused' },
   clock: (rate: number) => `clock speed ×${rate}`,
   /** The last line of a client's box. */

@@ -9,6 +9,7 @@ import { Crown, FaultMark } from '#ui/run/stage/glyphs.tsx';
 import { keyOf } from '#ui/run/stage/interaction/stops.ts';
 import stage from '#ui/run/stage/stage.module.css';
 import { epochInk } from '#app/plugins/epoch-colours.ts';
+import { nameByDrawnText } from '#ui/shared/visible-name.ts';
 import { CROWNED_ROW, type SystemLayout } from './layout.ts';
 import { FittedText, QueueBlocks, wrapLine } from './parts.tsx';
 import styles from './system.module.css';
@@ -38,6 +39,7 @@ export function SystemNodes({ system, layout: { places, rows }, drawTimer, selec
     return (
       <g
         key={id}
+        ref={nameByDrawnText([description])}
         className={styles.node}
         transform={`translate(${x} ${y})`}
         style={{ color: epochInk(epoch) }}
@@ -47,7 +49,6 @@ export function SystemNodes({ system, layout: { places, rows }, drawTimer, selec
         data-look={look}
         role="button"
         tabIndex={tabbable === key ? 0 : -1}
-        aria-label={description}
         aria-pressed={selected === key}
         aria-haspopup="menu"
       >

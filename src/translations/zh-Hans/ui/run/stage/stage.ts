@@ -12,16 +12,14 @@ export const table = translate<typeof stageStrings>('stage', {
     partition: '在节点之间画一条线，或选择要隔离的节点。',
   },
   state: { down: '已宕机', paused: '已暂停', unborn: '未启动' },
-  node: (id, ...parts) => [zh`节点 ${id}`, ...parts.filter((part) => part !== null)].join('，'),
   clientWord: '客户端',
-  client: (id, state, waiting, queue, holds) =>
-    [
-      zh`客户端 ${id}`,
-      ...(state === null ? [] : [state]),
-      ...(holds === undefined ? [] : [holds]),
-      waiting === null ? '空闲' : zh`正在等待 ${waiting}`,
-      ...queue.map((command) => zh`然后是 ${command}`),
-    ].join('，'),
+  client: (id, state, waiting, queue, holds) => [
+    zh`客户端 ${id}`,
+    ...(state === null ? [] : [state]),
+    ...(holds === undefined ? [] : [holds]),
+    waiting === null ? '空闲' : zh`正在等待 ${waiting}`,
+    ...queue.map((command) => zh`然后是 ${command}`),
+  ],
   status: { down: '已崩溃', stopped: '已停机', paused: '已暂停' },
   clock: (rate) => zh`时钟速率 ×${rate}`,
   progress: { waiting: '等待中', held: '等待 Leader', due: '尚未发送', idle: '空闲', fail: '失败', unknown: '无响应' },

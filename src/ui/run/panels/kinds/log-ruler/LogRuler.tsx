@@ -17,6 +17,7 @@ import { useTip } from '#ui/shared/tips/use-tip.ts';
 import { useProtocolStrings, useStrings } from '#ui/shared/use-lab.ts';
 import { cellsOf, columnsOf, type Cell, type Column } from './columns.ts';
 import parts from '#ui/run/panels/kinds/parts/parts.module.css';
+import { describeCell } from '#ui/shared/visible-name.ts';
 import styles from './LogRuler.module.css';
 import { logRulerStrings } from './strings/en.ts';
 
@@ -157,21 +158,21 @@ function LogRow({ row, place, columns, weight, tabStop }: RowProps) {
       {cellsOf(row, columns).map((cell, at) => {
         const column = columns[at]!;
         const stages = LOG_STAGES.filter((stage) => contains(column, progress?.[stage] ?? 0));
+        const vacancy = contains(column, snapshot) ? strings.snapshot : '';
+        const visible = cell.entry === null ? [vacancy] : [entryText(cell, cell.entry), cell.note];
         return (
           <div
             key={at}
             role="gridcell"
             className={styles.cell}
             tabIndex={at === tabStop ? 0 : -1}
-            aria-label={valueInPageNotation(describe(cell, column))}
+            {...describeCell(visible, valueInPageNotation(describe(cell, column)))}
             data-cell={`${place} ${at}`}
           >
             {cell.entry !== null ? (
               <Entry {...cell} entry={cell.entry} progress={progress} />
             ) : (
-              <span className={column.from <= snapshot ? styles.snapshot : styles.vacant}>
-                {contains(column, snapshot) && strings.snapshot}
-              </span>
+              <span className={column.from <= snapshot ? styles.snapshot : styles.vacant}>{vacancy}</span>
             )}
             <span
               className={styles.stages}
@@ -190,16 +191,14 @@ function LogRow({ row, place, columns, weight, tabStop }: RowProps) {
 
 const contains = ({ from, to }: Column, index: number): boolean => from <= index && index <= to;
 
-function Entry({
-  entry,
-  count,
-  acknowledged,
-  alike,
-  note,
-  progress,
-}: Cell & Pick<Row, 'progress'> & { entry: LogRulerEntry }) {
-  const { index, epoch, label, fate, source } = entry;
-  const text = count === 1 ? label : alike < count ? `${alike}/${count}` : `×${count}`;
+function entryText({ count, alike }: Cell, { label }: LogRulerEntry): string {
+  return count === 1 ? label : alike < count ? `${alike}/${count}` : `×${count}`;
+}
+
+function Entry({ progress, ...cell }: Cell & Pick<Row, 'progress'> & { entry: LogRulerEntry }) {
+  const { entry, count, acknowledged, alike, note } = cell;
+  const { index, epoch, fate, source } = entry;
+  const text = entryText(cell, entry);
   return (
     <span
       className={styles.entry}

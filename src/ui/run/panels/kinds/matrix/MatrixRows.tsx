@@ -11,6 +11,7 @@ import frame from '#ui/run/panels/logs/scrolling-grid.module.css';
 import { useProtocolStrings, useStrings } from '#ui/shared/use-lab.ts';
 import look from '#ui/run/panels/kinds/parts/cells.module.css';
 import { cellStyle } from '#ui/run/panels/kinds/parts/cell-style.ts';
+import { describeCell } from '#ui/shared/visible-name.ts';
 import styles from './Matrix.module.css';
 import { CELL, coveredBy, type Places } from './places.ts';
 
@@ -43,11 +44,12 @@ export function Head({ corner, columns, places, stretch, active }: Shared) {
               className={styles.column}
               data-cell={`-1:${column}`}
               tabIndex={active === column ? 0 : -1}
-              aria-label={
+              {...describeCell(
+                [label, chosen?.label],
                 chosen === null
                   ? strings.nothingChosen(corner, label)
-                  : strings.chosenIn(corner, label, valueInPageNotation(chosen.text))
-              }
+                  : strings.chosenIn(corner, label, valueInPageNotation(chosen.text)),
+              )}
               style={{ left: (column + places.box) * CELL }}
             >
               <span className={styles.label}>{label}</span>
@@ -177,7 +179,7 @@ function Snapshot({ row: { node, snapshot }, number, column, width, down, active
       role="gridcell"
       aria-colindex={column}
       aria-hidden={column === undefined || undefined}
-      aria-label={strings.snapshot(node, text)}
+      {...describeCell([strings.snapshotLabel(reach)], strings.snapshot(node, text))}
       className={`${look.cell} ${styles.snapshot}`}
       data-cell={`${number}:snapshot`}
       data-down={down || undefined}
@@ -217,12 +219,12 @@ const Vote = memo(function Vote({
   down,
 }: VoteProps) {
   const { matrix: strings } = useStrings(kindStrings);
-  const protocolStrings = useProtocolStrings();
+  const ballot = useProtocolStrings().epochText(epoch);
   return (
     <div
       role="gridcell"
       aria-colindex={column + 2}
-      aria-label={strings.cell(node, valueInPageNotation(text), strings.states[state])}
+      {...describeCell([ballot, label], strings.cell(node, valueInPageNotation(text), strings.states[state]))}
       className={`${look.cell} ${styles.cell}`}
       data-cell={`${row}:${column}`}
       data-decision={decision}
@@ -232,7 +234,7 @@ const Vote = memo(function Vote({
       tabIndex={active ? 0 : -1}
       style={{ left, ...cellStyle(epoch, label) }}
     >
-      <span className={look.corner}>{protocolStrings.epochText(epoch)}</span>
+      <span className={look.corner}>{ballot}</span>
       <span className={look.text}>{label}</span>
     </div>
   );

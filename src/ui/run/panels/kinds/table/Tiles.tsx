@@ -22,6 +22,7 @@ import { LaterTip } from '#ui/shared/tips/LaterTip.tsx';
 import { useTip } from '#ui/shared/tips/use-tip.ts';
 import { useExplained } from '#ui/run/use-explained.ts';
 import { useStrings } from '#ui/shared/use-lab.ts';
+import { describeCell } from '#ui/shared/visible-name.ts';
 import styles from './Tiles.module.css';
 
 /** A row with less height than this has only one line. */
@@ -133,7 +134,10 @@ function Row({ row, fates, before, columns, number, active }: RowProps) {
             className={tile === undefined ? cells.empty : cells.cell}
             style={tile === undefined ? undefined : cellStyle(colour, text)}
             role="gridcell"
-            aria-label={tile?.description ?? withLabel(joinPhrases([row.node, heading]), text)}
+            {...describeCell(
+              [tile?.corner, text],
+              tile?.description ?? withLabel(joinPhrases([row.node, heading]), text),
+            )}
             tabIndex={column === active ? 0 : -1}
             data-cell={`${number}:${column}`}
             data-state={tile?.state}
