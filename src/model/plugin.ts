@@ -28,6 +28,7 @@ import type { View } from './view.ts';
 import type { Moment, NodeRecord, Packet, World } from './world.ts';
 import type { StartModel } from './start.ts';
 import type { SettingConditions, UnworkableSetting, ValueInForce } from './unworkable-settings.ts';
+import type { WriteRule } from './write-rule.ts';
 
 export interface ProtocolPlugin<S = unknown, M = unknown, D = unknown, G = unknown> {
   readonly protocol: Protocol<S, M, D>;
@@ -55,6 +56,8 @@ export interface ProtocolPlugin<S = unknown, M = unknown, D = unknown, G = unkno
   readonly properties: readonly Property<S, M, D, G>[];
   /** The acknowledged writes that the observer knows to be lost, each with the reason. */
   lostWrites?(observed: G): readonly { readonly op: OpId; readonly why: Sentence }[];
+  /** Present if all writes depend on one leader. The lab can then tell when they were possible. */
+  readonly writeRule?: WriteRule;
   /** Why a server did nothing with the operator's command in this event, or null. `run` reports such plan lines. */
   whyIgnored?(moment: Moment<S, M, D>): Sentence | null;
   /** True if nothing is decided by agreement, so that `run` lists the clients' operations and their results instead. */

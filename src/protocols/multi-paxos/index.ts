@@ -20,6 +20,7 @@ import { MULTI_PAXOS_TIMERS } from './node/state.ts';
 import { multiPaxosActions } from './view/actions.ts';
 import { multiPaxosReport, multiPaxosView } from './view/view.ts';
 import { multiPaxosStrings } from './strings/en.ts';
+import { multiPaxosWriteRule } from './verify/write-rule.ts';
 
 export default definePlugin({
   protocol: multiPaxos,
@@ -46,6 +47,7 @@ export default definePlugin({
     resize: (config, servers, size) => ({ ...config, members: servers.slice(0, size).join(' ') }),
   },
   guarantee: (scenario) => storeGuarantee(scenario, 'linearizable'),
+  writeRule: multiPaxosWriteRule,
   randomTests: async () => (await import('./verify/random-tests.ts')).multiPaxosTests,
   scenarios: MULTI_PAXOS_SCENARIOS,
   roundTable: async () => (await import('./story/story.ts')).multiPaxosRoundTable,

@@ -24,6 +24,7 @@ import { raftReport } from './view/report.ts';
 import { raftSearch } from './verify/search.ts';
 import { unworkableSettings } from './verify/settings.ts';
 import { raftObserver } from './verify/timed-observer.ts';
+import { raftWriteRule } from './verify/write-rule.ts';
 
 export default definePlugin({
   protocol: raft,
@@ -61,6 +62,7 @@ export default definePlugin({
   diskModel: raftDiskModel,
   keysAtRiskOfRepeat,
   unworkableSettings,
+  writeRule: raftWriteRule,
   randomTests: async () => (await import('./verify/random-tests.ts')).raftTests,
   scenarios: RAFT_SCENARIOS,
   report: raftReport,

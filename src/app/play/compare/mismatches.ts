@@ -13,7 +13,6 @@ import { CATEGORY, LEADER, type Choice } from '#model/choice.ts';
 import { isTrafficRequest } from '#model/clients.ts';
 import type { Language } from '#model/language.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
-import { contactsOf } from '#model/reach.ts';
 import { print, printPlan } from '#model/text.ts';
 import type { Planned } from '#model/trace.ts';
 import { endsOf, wasPlanned, type World } from '#model/world.ts';
@@ -21,6 +20,7 @@ import { isResized } from '#app/play/repeat/cast.ts';
 import { canRunLine } from './other-protocol.ts';
 import { LETTERS, mapPair, otherSide, SIDES, type Pair } from './pair.ts';
 import { firstMembersOf, ownSpares } from '#app/play/repeat/spares.ts';
+import { WriterFinder } from '#checks/summary/writer.ts';
 import { serversIn } from '#model/servers.ts';
 import { comparisonStrings } from './strings/en.ts';
 import type { Position } from './summary.ts';
@@ -204,21 +204,17 @@ function findOwnLeaderLoss(own: Position, other: Position): readonly [Millis, No
   return loss && [loss[0], loss[1].leader];
 }
 
-/** Whether a server is running and in contact with a majority. */
-export function canLead({ scenario: { servers } }: Branch, world: World, id: NodeId): boolean {
-  return world.nodes[id]!.status === 'up' && 2 * contactsOf(world, id, servers).length > servers.length;
-}
-
 /** For each time at which faults met a working leader, whether they stopped it or took its majority. */
 function leadersAtFaults({ branch, cursor }: Position): ReadonlyMap<Millis, { leader: NodeId; isLost: boolean }> {
-  const { plugin, moments } = branch;
+  const { plugin, scenario, moments } = branch;
+  const finder = new WriterFinder(plugin, scenario);
   const leaders = new Map<Millis, { leader: NodeId; isLost: boolean }>();
   for (const { choice, world } of moments.slice(1, cursor + 1)) {
     if (CATEGORY[choice!.type] !== 'fault') continue;
     const before = moments[world.seq - 1]!.world;
     const leader = leaderOf(plugin.protocol, before);
-    if (leader !== null && canLead(branch, before, leader))
-      leaders.set(world.now, { leader, isLost: !canLead(branch, world, leader) });
+    if (leader !== null && finder.reachesQuorum(before, leader))
+      leaders.set(world.now, { leader, isLost: !finder.reachesQuorum(world, leader) });
   }
   return leaders;
 }

@@ -3,7 +3,6 @@
  * protocols.
  */
 import type { Operation } from '#checks/history.ts';
-import type { Millis } from '#model/protocol.ts';
 import type { Moment } from '#model/world.ts';
 
 const counted = new WeakMap<Operation, number>();
@@ -33,22 +32,4 @@ function timerSetAt(moments: readonly Moment[], seq: number, earliest: number): 
       return before;
   }
   return earliest;
-}
-
-/** Returns the longest period up to `now` in which an operation was pending and none succeeded. */
-export function longestWithoutService(operations: readonly Operation[], now: Millis): Millis {
-  const changes = operations
-    .flatMap(({ invoked, returned }) => [
-      { at: invoked.at, waiting: 1, served: false },
-      { at: returned?.at ?? now, waiting: -1, served: returned?.outcome === 'ok' },
-    ])
-    // Sort calls first: a client that gives up and immediately retries is still waiting.
-    .sort((a, b) => a.at - b.at || b.waiting - a.waiting);
-  let [longest, since, waiting] = [0, 0, 0];
-  for (const change of changes) {
-    if (waiting > 0) longest = Math.max(longest, change.at - since);
-    if (waiting === 0 || change.served) since = change.at;
-    waiting += change.waiting;
-  }
-  return longest;
 }

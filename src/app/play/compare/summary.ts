@@ -7,10 +7,11 @@ import { items } from '#base/sequence.ts';
 import type { Operation } from '#checks/history.ts';
 import { PROMISES } from '#checks/properties.ts';
 import type { PropertyResult } from '#checks/property-states.ts';
+import { lengthOf, waitsIn } from '#checks/summary/waits.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Millis, OpId } from '#model/protocol.ts';
 import { comparableIds } from './operation-ids.ts';
-import { longestWithoutService, roundTrips } from './service.ts';
+import { roundTrips } from './service.ts';
 
 export type Position = Pick<RunState, 'branch' | 'cursor'>;
 
@@ -37,6 +38,7 @@ export function summaryAt({ branch, cursor }: Position, time: Millis): Summary {
   const served = operations.filter(({ returned }) => returned?.outcome === 'ok');
   const { state } = verdictAt(branch, cursor);
   const { sent, forcedWrites } = branch.costs[cursor]!;
+  const waits = waitsIn(branch.plugin.spec, branch.moments.slice(0, cursor + 1), time);
   return {
     plugin: branch.plugin,
     violated: violatedAt(branch, cursor),
@@ -47,7 +49,7 @@ export function summaryAt({ branch, cursor }: Position, time: Millis): Summary {
     forcedWrites,
     roundTrips: mean(served.map((operation) => roundTrips(branch.moments, operation))),
     responseTime: mean(served.map(({ invoked, returned }) => returned!.at - invoked.at)),
-    withoutService: longestWithoutService(operations, time),
+    withoutService: waits.reduce((longest, wait) => Math.max(longest, lengthOf(wait)), 0),
     operations,
     comparableId: comparableIds(branch, cursor),
   };

@@ -4,8 +4,9 @@ import type { Beat } from '#app/narration/rounds/beats.ts';
 import { beatsOfRounds } from '#app/narration/rounds/narrator.ts';
 import type { Reading } from '#app/narration/rounds/reading.ts';
 import type { Branch } from '#app/run/branch.ts';
+import { WriterFinder } from '#checks/summary/writer.ts';
 import type { NodeId } from '#model/protocol.ts';
-import { contactsOf, runningAmong } from '#model/reach.ts';
+import { runningAmong } from '#model/reach.ts';
 import { serversIn } from '#model/servers.ts';
 import type { Round } from '#model/story/story.ts';
 import type { NodeView } from '#model/view.ts';
@@ -41,26 +42,18 @@ export function isLeaderless(reading: Reading, world: World): boolean {
   return reading.voice.roundTable?.electsLeaders === true && serversWithTone('leading', reading, world).length === 0;
 }
 
-/** It ignores changes of membership, which is good enough for pacing. */
-function hasMajority({ voice: { scenario } }: Reading, world: World, node: NodeId): boolean {
-  const servers = serversIn(world, scenario);
-  return 2 * contactsOf(world, node, servers).length > servers.length;
-}
-
-/** Whether a majority lacks a leader that serves. */
-function needsLeader(reading: Reading, world: World): boolean {
-  const { plugin, scenario, roundTable } = reading.voice;
+/** Whether a quorum lacks a leader that can commit writes. */
+function needsLeader({ voice: { plugin, scenario, roundTable } }: Reading, world: World): boolean {
   if (roundTable?.electsLeaders !== true) return false;
-  const isLed = serversWithTone('leading', reading, world).some(
-    ({ node }) => hasMajority(reading, world, node) && plugin.protocol.serves?.(world.nodes[node]!.state) !== false,
-  );
-  return !isLed && runningAmong(world, serversIn(world, scenario)).some((node) => hasMajority(reading, world, node));
+  const finder = new WriterFinder(plugin, scenario);
+  return finder.writerIn(world) === null && finder.hasQuorum(world);
 }
 
-/** Whether a majority, or a server that can reach one, has yet to find its leader. */
+/** Whether a quorum, or a server that can reach one, has yet to find its leader. */
 export function awaitsLeader(reading: Reading, world: World): boolean {
+  const finder = new WriterFinder(reading.voice.plugin, reading.voice.scenario);
   const seeking = serversWithTone('seeking', reading, world);
-  return needsLeader(reading, world) || seeking.some(({ node }) => hasMajority(reading, world, node));
+  return needsLeader(reading, world) || seeking.some(({ node }) => finder.reachesQuorum(world, node));
 }
 
 export function hasAction({ script }: Branch, round: Round): boolean {

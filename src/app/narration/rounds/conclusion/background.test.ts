@@ -53,7 +53,7 @@ test.each<[Subject, string, string]>([
   [
     'raft',
     '100ms, Isolate n3, 1200ms, Heal, 600ms',
-    'n2 leads term 2, and n1 and n3 follow it. c1’s writes were held up for 795 ms.',
+    'n2 leads term 2, and n1 and n3 follow it. Writes stopped for 496 ms.',
   ],
   [
     'raft',
@@ -79,7 +79,7 @@ test.each<[Subject, string, string]>([
   [
     'twoPhase',
     '150ms, pause n2, 200ms, Heal, 600ms',
-    'No write in the traffic was aborted. c1’s writes were held up for 259 ms.',
+    'No write in the traffic was aborted. c1 waited 249 ms for a write.',
   ],
   ['ring', '300ms, Isolate n4, 1500ms', 'n4 is cut off, and 6 of 29 keys have only 2 live copies.'],
 ])('in %s after %s, the cluster leads, writes are counted and no probe is news', async (subject, steps, expected) => {
@@ -179,12 +179,11 @@ test('blocking after a lost decision leads, although every transaction commits',
   expect(headline).toBe('n2, n3 and n4 were blocked while n1 was down. The transaction has since committed.');
 });
 
-test.each([1, 2, 3, 4, 5, 6])('with seed %i, several outages are counted, added up and compared', async (seed) => {
+test.each([1, 2, 3, 4, 5, 6])('with seed %i, several outages are counted and added up', async (seed) => {
   const rng = new Rng(seed);
-  // Each of these stops all writes, for much longer than the traffic's pause between two of them.
-  const faults = ['Isolate c1', 'pause n1, pause n2, pause n3', 'crash n1, crash n2'];
-  const count = 2 + (seed % 2);
-  const steps = Array.from({ length: count }, () => `${faults[rng.below(3)]}, ${700 + rng.below(900)}ms, Heal, 1500ms`);
+  const faults = ['pause n1, pause n2, pause n3', 'crash n1, crash n2'];
+  const durations = Array.from({ length: 2 + (seed % 2) }, () => 700 + rng.below(900));
+  const steps = durations.map((ms) => `${rng.pick(faults)}, ${ms}ms, Heal, 1500ms`);
   const { headline, facts, end } = await underTraffic('raft', `400ms, ${steps.join(', ')}`);
   const successes = items(end.branch.histories[end.cursor]!.operations)
     .filter(({ command, returned }) => (command as { op: string }).op === 'put' && returned?.outcome === 'ok')
@@ -193,8 +192,17 @@ test.each([1, 2, 3, 4, 5, 6])('with seed %i, several outages are counted, added 
   const gaps = successes.flatMap((at, index) =>
     at - (successes[index - 1] ?? at) > 600 ? at - successes[index - 1]! : [],
   );
-  expect(gaps).toHaveLength(count);
-  expect([headline, ...facts].join(' ')).toContain(
-    `c1’s writes had ${count} outages, of ${sum(gaps)} ms in total. The longest lasted ${Math.max(...gaps)} ms.`,
-  );
+  expect(gaps).toHaveLength(durations.length);
+  const [, count, seconds] = /Writes stopped (twice|3 times), for (\S+) s in total/.exec(
+    [headline, ...facts].join(' '),
+  )!;
+  expect(count).toBe(durations.length === 2 ? 'twice' : '3 times');
+  // An outage lasts at least as long as its fault, and ends before the client's next success.
+  expect(1_000 * Number(seconds)).toBeGreaterThan(sum(durations) - 50);
+  expect(1_000 * Number(seconds)).toBeLessThan(sum(gaps) + 50);
+});
+
+test('a client that is cut off waits, but writes do not stop', async () => {
+  const { headline } = await underTraffic('raft', '400ms, Isolate c1, 1000ms, Heal, 1500ms');
+  expect(headline).toMatch(/ c1 waited 1\.\d s for a write\.$/);
 });

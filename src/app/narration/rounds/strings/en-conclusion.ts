@@ -6,6 +6,7 @@ import { defineStrings } from '#model/language.ts';
 import type { NodeId, Outcome } from '#model/protocol.ts';
 import type { SettingNames } from '#model/setting-names.ts';
 import { does, nodeList, requestText, writeList, writesDo } from '#model/strings/en-phrases.ts';
+import { formatSpan } from '#model/time-text.ts';
 import { withCause } from '#model/wording.ts';
 
 type Nodes = readonly NodeId[];
@@ -142,10 +143,14 @@ const en = {
     counts.length === 1
       ? `${total === 1 ? 'The one write' : `${total === 2 ? 'Both' : `All ${total}`} writes`} in the traffic ${OUTCOMES[counts[0]![0]]}.`
       : `Of ${total} writes in the traffic, ${joinList(counts.map(([outcome, count]) => `${count} ${OUTCOMES[outcome]}`))}.`,
-  resumed: (client: NodeId, outages: number, total: number, longest: number) =>
+  writesStopped: (outages: number, totalMs: number) =>
     outages === 1
-      ? `${client}’s writes were held up for ${total} ms.`
-      : `${client}’s writes had ${outages} outages, of ${total} ms in total. The longest lasted ${longest} ms.`,
+      ? `Writes stopped for ${formatSpan(totalMs)}.`
+      : `Writes stopped ${outages === 2 ? 'twice' : `${outages} times`}, for ${formatSpan(totalMs)} in total.`,
+  waited: (client: NodeId, waits: number, longestMs: number) =>
+    waits === 1
+      ? `${client} waited ${formatSpan(longestMs)} for a write.`
+      : `The longest wait for a write was ${formatSpan(longestMs)}, at ${client}.`,
   notResumed: (client: NodeId) => `${client}’s writes stopped succeeding.`,
   inFlight: (writes: Writes, to: NodeId) => `${writesDo(writes)} still open, because the request can still reach ${to}`,
   mayBeRetried: (writes: Writes) => `${writesDo(writes)} still open, and may be sent again`,

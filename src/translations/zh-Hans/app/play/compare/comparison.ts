@@ -78,7 +78,7 @@ export const table = translate<typeof comparisonStrings>('comparison', {
       roundTrips: { title: '往返次数', hint: '成功操作的平均值' },
       forcedWrites: { title: '刷盘次数' },
       responseTime: { title: '响应时间', hint: '成功操作的平均值' },
-      withoutService: { title: '最长等待', hint: '期间没有任何请求成功' },
+      withoutService: { title: '最长等待', hint: '从发出请求到写入成功' },
       operations: { title: '操作' },
     },
     properties: (violated, unguaranteed) =>
