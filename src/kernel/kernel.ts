@@ -4,9 +4,10 @@
  */
 import { fail } from '#base/assert.ts';
 import type { Choice } from '#model/choice.ts';
-import type { Millis, Protocol, Step } from '#model/protocol.ts';
+import type { Millis, Protocol } from '#model/protocol.ts';
 import type { Scenario } from '#model/trace.ts';
 import type { Moment, World } from '#model/world.ts';
+import { answerOrError } from './answer.ts';
 import { begin, recordOf, type NodeCall } from './begin.ts';
 import { commit, type NodeAnswer } from './commit.ts';
 
@@ -34,15 +35,6 @@ export function compute<S, M, D>(
   return answerOrError(() =>
     call.type === 'boot' ? protocol.boot(call.env, call.durable, call.clock) : protocol.step(state!, call.input),
   );
-}
-
-/** Catches an exception from a node's code, so that it crashes only that node. */
-export function answerOrError<S, M, D>(step: () => Step<S, M, D>): NodeAnswer<S, M, D> {
-  try {
-    return { step: step() };
-  } catch (error) {
-    return { error: error instanceof Error ? error.message : String(error) };
-  }
 }
 
 export function initialMoment<S, M, D>(world: World<S, M, D>): Moment<S, M, D> {

@@ -2,7 +2,7 @@
  * Runs one node in a worker, with one response per request. The node's memory is lost when the worker is terminated.
  */
 import type { NodeAnswer } from '#kernel/commit.ts';
-import { answerOrError } from '#kernel/kernel.ts';
+import { answerOrError } from '#kernel/answer.ts';
 import type { Protocol } from '#model/protocol.ts';
 import { pack, type Mirror } from './mirror.ts';
 import type { FromNode, ToNode } from './wire.ts';

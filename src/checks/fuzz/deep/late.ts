@@ -1,7 +1,7 @@
 /** Delivers an old datagram, for the first time or again. It prefers those that make the receiver do something rare. */
 import { typeOfMessage } from '#checks/fuzz/packet-lines.ts';
 import { clockReading } from '#kernel/clock.ts';
-import { answerOrError } from '#kernel/kernel.ts';
+import { answerOrError } from '#kernel/answer.ts';
 import type { NodeId } from '#model/protocol.ts';
 import type { Packet } from '#model/world.ts';
 import { pickServer, type Search } from './search.ts';
