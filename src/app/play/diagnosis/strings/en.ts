@@ -56,6 +56,10 @@ const en = {
         return `${names.entry(setting, problem.needed)} cannot be reached, because the master has ${problem.available || 'no'} ${problem.available === 1 ? 'replica' : 'replicas'}. Lower it or add servers.`;
       case 'timeout':
         return `${names.name(setting)} allows at most ${problem.wait} ms for a reply, but a round trip takes at least ${problem.roundTrip} ms. Raise it or lower the latency.`;
+      case 'distance':
+        return `${names.name(setting)} allows at most ${problem.wait} ms for a reply, but the round trip between ${joinList(problem.sites)} takes ${problem.roundTrip} ms. Raise it.`;
+      case 'election-advice':
+        return `${names.name(setting)} is ${problem.wait} ms. etcd advises at least ten round trips, which is ${problem.advised} ms between ${joinList(problem.sites)}.`;
     }
   },
 };

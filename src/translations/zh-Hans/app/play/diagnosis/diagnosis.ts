@@ -46,6 +46,10 @@ export const table = translate<typeof diagnosisStrings>('diagnosis', {
         return zh`主节点有 ${problem.available} 个副本，因此无法满足 ${names.entry(setting, problem.needed)}。请调低它，或增加节点。`;
       case 'timeout':
         return zh`${names.name(setting)} 最多等待响应 ${problem.wait} ms，但一次往返至少需要 ${problem.roundTrip} ms。请调高它，或降低延迟。`;
+      case 'distance':
+        return zh`${names.name(setting)} 最多等待响应 ${problem.wait} ms，但 ${problem.sites.join(' 与 ')} 之间的一次往返需要 ${problem.roundTrip} ms。请调高它。`;
+      case 'election-advice':
+        return zh`${names.name(setting)} 为 ${problem.wait} ms。etcd 建议至少为往返时间的十倍，按 ${problem.sites.join(' 与 ')} 之间的距离是 ${problem.advised} ms。`;
     }
   },
 });
