@@ -16,8 +16,8 @@ type Table = { readonly [kind: string]: object };
 const PARTS = ['list', 'cluster', 'start', 'plan'];
 const STEP = ['events', 'lines', 'event', 'shift', 'outcome', 'place', 'cluster', 'own', 'holdsUp'];
 const OUTCOME = ['notes', 'miss', 'message'];
-const CLUSTER = ['size', 'settings', 'overrides', 'off'];
-const START = ['servers', 'plan', 'settings', 'off', 'disks', 'clients', 'stopped'];
+const CLUSTER = ['size', 'settings', 'overrides', 'off', 'layout'];
+const START = ['servers', 'plan', 'settings', 'off', 'disks', 'clients', 'stopped', 'sites', 'latency'];
 
 /** Returns 0 if all values are absent. */
 function pack(order: readonly string[], fields: object = {}): readonly unknown[] | 0 {

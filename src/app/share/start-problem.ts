@@ -4,6 +4,7 @@ import type { ProtocolPlugin } from '#model/plugin.ts';
 import { TextError, type Sentence } from '#model/sentence.ts';
 import type { Scenario } from '#model/trace.ts';
 import { assemble, newNameErrors, type Assembled, type ScenarioParts } from './scenario.ts';
+import { detailed } from './strings/strings.ts';
 
 interface Setup {
   readonly plugin: ProtocolPlugin;
@@ -12,6 +13,7 @@ interface Setup {
 
 /** Returns null if the run can start. Any other exception in a node is left for the run to report. */
 export function startProblem({ plugin: { protocol, planProblem }, scenario }: Setup): Sentence | null {
+  if (scenario.sites && !protocol.takesSites) return detailed((strings) => strings.sites.unsupported);
   try {
     for (const server of scenario.servers) {
       const [env, disk] = [envOf(protocol, scenario, server), scenario.disks[server]];

@@ -17,8 +17,13 @@ export interface Steps {
   readonly plan?: readonly (Outcome & { readonly line: number })[] | undefined;
 }
 
+/** The names of the nodes, and their sites if they have any. */
+export type Layout = Pick<Scenario, 'servers' | 'clients' | 'sites'>;
+
 /** A cluster, described by how it differs from the start's. `resize` builds it. */
 export interface Cluster {
+  /** It applies first, so the size and the settings refer to its nodes. */
+  readonly layout?: Layout | undefined;
   /** The number of servers, without the spare ones. */
   readonly size?: number | undefined;
   /** Changed settings, which the size may adapt. */

@@ -11,7 +11,7 @@ import { plain, validated } from './checked.ts';
 import { OutcomeFields } from './outcome-form.ts';
 import { assemble, chosenSettings, problemIn } from './scenario.ts';
 import { actionOf, buttonOf, choicesAt, isSameCluster, namesRoles, stepsIn } from './step-lines.ts';
-import { HEAL_ALL, type Cluster, type PlacedStep, type Steps } from './steps.ts';
+import { HEAL_ALL, type Cluster, type Layout, type PlacedStep, type Steps } from './steps.ts';
 import type { LoadError } from './strings/load-error.ts';
 
 /** A change of the run plays one run for each of its clusters. */
@@ -21,8 +21,16 @@ const Count = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 const Texts = v.array(v.string());
 const Fields = v.optional(v.record(v.string(), plain));
 const Nodes = v.optional(v.union([Count, Texts]));
+const SitesForm = v.strictObject({ of: v.record(v.string(), v.string()), roundTrips: v.record(v.string(), Count) });
+const LayoutForm = v.optional(v.strictObject({ servers: Texts, clients: Texts, sites: v.optional(SitesForm) }));
 const ClusterForm = v.optional(
-  v.strictObject({ size: v.optional(Count), settings: Fields, overrides: Fields, off: v.optional(Texts) }),
+  v.strictObject({
+    layout: LayoutForm,
+    size: v.optional(Count),
+    settings: Fields,
+    overrides: Fields,
+    off: v.optional(Texts),
+  }),
 );
 
 const StepsForm = v.strictObject({
@@ -53,6 +61,9 @@ const StepsForm = v.strictObject({
       plan: v.optional(Texts),
       disks: Fields,
       stopped: v.optional(Texts),
+      /** It is false if only the run has sites. */
+      sites: v.optional(v.union([SitesForm, v.literal(false)])),
+      latency: v.optional(v.strictTuple([Count, Count])),
     }),
   ),
   plan: v.optional(v.array(v.strictObject({ line: Count, ...OutcomeFields }))),
@@ -78,13 +89,15 @@ function differenceOf({ protocol }: ProtocolPlugin, start: Scenario, scenario: S
     );
   };
   const settings = changed(({ config }) => completeSettings(protocol, config));
-  const others = changed(({ servers, clients, off, plan, disks, stopped = [] }) => ({
+  const others = changed(({ servers, clients, off, plan, disks, stopped = [], sites = false, network }) => ({
     servers: servers.every((id, index) => id === `n${index + 1}`) ? servers.length : servers,
     clients,
     off,
     plan: plan.map((line) => printPlan([line])),
     disks,
     stopped,
+    sites,
+    latency: network.latency,
   }));
   return { ...others, ...(Object.keys(settings).length > 0 && { settings }) };
 }
@@ -113,15 +126,25 @@ function readStart(plugin: ProtocolPlugin, own: Scenario, parts: NonNullable<Sto
     ...own,
     ...parts,
     plan,
+    sites: (parts.sites ?? own.sites) || undefined,
+    network: { ...own.network, latency: parts.latency ?? own.network.latency },
     settings: { ...own.config, ...parts.settings },
   });
   return loadErrors.length === 0 ? scenario : null;
 }
 
+function isLayout(plugin: ProtocolPlugin, layout: Layout): boolean {
+  const { scenario, loadErrors } = assemble(plugin, layout);
+  const keyOf = ({ servers, clients, sites }: Layout): string => canonical([servers, clients, sites ?? null]);
+  return loadErrors.length === 0 && keyOf(scenario) === keyOf(layout);
+}
+
 function isCluster(
-  { protocol, rules }: ProtocolPlugin,
-  { size = 1, settings = {}, overrides = {}, off = [] }: Cluster,
+  plugin: ProtocolPlugin,
+  { layout, size = 1, settings = {}, overrides = {}, off = [] }: Cluster,
 ): boolean {
+  const { protocol, rules } = plugin;
+  if (layout !== undefined && !isLayout(plugin, layout)) return false;
   const errors: LoadError[] = [];
   const isExact = (given: Scenario['config']): boolean =>
     canonical(chosenSettings(errors, protocol.settings, given)) === canonical(given);

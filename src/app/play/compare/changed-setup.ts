@@ -1,10 +1,11 @@
 /** The cluster that another size, rule or setting gives the run on screen. The page's controls and *Compare with* share it. */
 import { placedSteps } from '#app/play/repeat/clicks.ts';
 import type { Edited } from '#app/play/repeat/edit-steps.ts';
-import { findUnfitSetting, fitCluster, fittedOf, type Fitted } from '#app/play/repeat/resize-scenario.ts';
+import { findUnfitSetting, fitCluster, fittedOf, inLayoutOf, type Fitted } from '#app/play/repeat/resize-scenario.ts';
 import { derivedNodes, foundersOf } from '#app/play/start/founders.ts';
+import { layoutOf } from '#app/play/start/layout.ts';
 import { findDifference } from '#app/share/scenario-difference.ts';
-import type { Cluster } from '#app/share/steps.ts';
+import type { Cluster, Layout } from '#app/share/steps.ts';
 import type { LabState } from '#app/state.ts';
 import { completeSettings } from '#kernel/initial-world.ts';
 import { withUncorrected } from '#model/corrections.ts';
@@ -18,6 +19,8 @@ type Config = Scenario['config'];
 
 export interface Options extends Partial<Pick<Scenario, 'off' | 'config'>> {
   readonly size?: number;
+  /** Other names or sites. `config` must then have all the settings, with those names. */
+  readonly layout?: Layout;
   /** The setting that the user has entered. It counts as changed even if `config` already had that value. */
   readonly entered?: string;
 }
@@ -52,7 +55,22 @@ export async function setupAfter(
   };
 }
 
-function clusterAfter({ plugin, start, scenario, cluster }: Fitted, options: Options): Cluster {
+function clusterAfter(before: Fitted, options: Options): Cluster {
+  const { plugin, start } = before;
+  const { layout = before.cluster.layout, off = before.scenario.off } = options;
+  const isOwnLayout = layout === undefined || findDifference(plugin.protocol, start, withNodes(start, layout)) === null;
+  const placed = isOwnLayout ? {} : { layout };
+  const base = inLayoutOf(plugin, start, placed);
+  // A new layout says how many servers there are, and so replaces the earlier size.
+  const from = options.layout === undefined ? before : { ...before, scenario: base, cluster: {} };
+  return { ...placed, ...changesAfter({ ...from, start: base }, { ...options, off }) };
+}
+
+function withNodes({ sites: _, ...scenario }: Scenario, layout: Layout): Scenario {
+  return { ...scenario, ...layoutOf(layout) };
+}
+
+function changesAfter({ plugin, start, scenario, cluster }: Fitted, options: Options): Cluster {
   const { config = scenario.config, off = scenario.off, entered } = options;
   const changes = changedSettings(plugin, scenario.config, config, entered);
   const size = options.size ?? plugin.founders?.serversFor?.(scenario, changes);
@@ -80,7 +98,7 @@ function changedSettings({ protocol }: ProtocolPlugin, before: Config, after: Co
 /** A link before format 16 has no start, but names its story. That is the start if some cluster turns it into the run's scenario. */
 async function guessStart(plugin: ProtocolPlugin, story: Scenario, scenario: Scenario): Promise<Fitted | null> {
   const [storySize, size] = [story, scenario].map((one) => foundersOf(plugin, one).length);
-  if (storySize === size || story.protocol !== scenario.protocol) return null;
+  if (storySize === size || story.protocol !== scenario.protocol || scenario.sites) return null;
   const start = withUncorrected(story, scenario.uncorrected);
   const sized = await fitCluster(plugin, start, derivedNodes(plugin, start.config).includes('servers') ? {} : { size });
   if (!('scenario' in sized)) return null;

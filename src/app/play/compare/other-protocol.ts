@@ -3,6 +3,7 @@
  * supports.
  */
 import { chosenSettings } from '#app/share/scenario.ts';
+import { withSiteSetting } from '#app/share/sites.ts';
 import type { Choice } from '#model/choice.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { kindOfTimer } from '#model/protocol.ts';
@@ -27,10 +28,11 @@ export function forProtocol(from: Setup, plugin: ProtocolPlugin, isRelated = fal
     from.plugin.protocol.settings.some(({ key, value }) => key === name && value !== chosen),
   );
   const { leftOutFacts: _, ...common } = withUncorrected(from.scenario, []);
+  const config = chosenSettings([], plugin.protocol.settings, Object.fromEntries(changed));
   const scenario: Scenario = {
     ...common,
     protocol: plugin.protocol.name,
-    config: chosenSettings([], plugin.protocol.settings, Object.fromEntries(changed)),
+    config: withSiteSetting([], plugin.protocol, config, common, undefined),
     off: [],
     disks: {},
   };

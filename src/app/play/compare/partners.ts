@@ -10,14 +10,15 @@ import type { Planned, Scenario } from '#model/trace.ts';
 import { withFollowingRepairs } from '#app/play/repeat/cast-plan.ts';
 import type { Setup } from '#app/play/repeat/counterpart.ts';
 import { canRunLine, forProtocol, type Translated } from './other-protocol.ts';
+import { layoutWith } from '#app/play/start/layout.ts';
 import { firstMembersOf } from '#app/play/repeat/spares.ts';
 
 /** How much of a plan is tried to see whether its requests find a leader. */
 const TRIAL_EVENTS = 2_000;
 
 /**
- * The protocols that can run the scenario's requests on its servers. The first is the default: it can run the user's
- * requests too if any can, and preferably has the same commands.
+ * The protocols that can run the scenario's requests on its servers. The first is the default: it takes the scenario's
+ * sites and can run the user's requests too if any can, and preferably has the same commands.
  */
 export function partnersOf(branch: Branch, plugins: readonly ProtocolPlugin[]): readonly ProtocolPlugin[] {
   const planned = branch.scenario.plan;
@@ -27,7 +28,9 @@ export function partnersOf(branch: Branch, plugins: readonly ProtocolPlugin[]): 
     return plan.every(([, one]) => CATEGORY[one.type] !== 'request' || canRunLine({ plugin, scenario }, one));
   };
   const rankOf = (plugin: ProtocolPlugin): number =>
-    (canRun(plugin, all) ? 0 : 2) + (plugin.commands.examples[0] === branch.plugin.commands.examples[0] ? 0 : 1);
+    (branch.scenario.sites && !plugin.protocol.takesSites ? 4 : 0) +
+    (canRun(plugin, all) ? 0 : 2) +
+    (plugin.commands.examples[0] === branch.plugin.commands.examples[0] ? 0 : 1);
   return plugins
     .filter(({ protocol }) => protocol.name !== branch.scenario.protocol && protocol.nodes === undefined)
     .filter((plugin) => canRun(plugin, planned))
@@ -41,7 +44,7 @@ export function forPartner(from: Setup, plugin: ProtocolPlugin): Translated {
   const { stopped: down = [], ...rest } = from.scenario;
   const stopped = down.filter((id) => servers.includes(id));
   const plan = rest.plan.map(([at, choice]): Planned => [at, removeNodes(choice, spares)]);
-  const scenario = { ...rest, servers, plan, ...(stopped.length > 0 && { stopped }) };
+  const scenario = { ...rest, ...layoutWith(rest, { ...rest, servers }), plan, ...(stopped.length > 0 && { stopped }) };
   const setup = unaddressLeaderless(electEarly(forProtocol({ plugin: from.plugin, scenario }, plugin)));
   return { ...setup, scenario: withFollowingRepairs(from, setup) };
 }

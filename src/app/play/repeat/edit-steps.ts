@@ -1,9 +1,12 @@
 /** Turns an edited list of steps into a start and the steps to make in it. What the user has not touched stays as it was made. */
+import { hasOtherLayout } from '#app/play/start/layout-names.ts';
 import { keepValidLines } from '#app/play/start/resize.ts';
 import type { Branch } from '#app/run/branch.ts';
 import type { Step } from '#app/run/steps.ts';
 import { findDifference } from '#app/share/scenario-difference.ts';
 import { linesOf } from '#app/share/step-lines.ts';
+import { namesSeveralNodes } from '#model/choice-nodes.ts';
+import type { Choice } from '#model/choice.ts';
 import { printPlan } from '#model/text.ts';
 import type { Planned } from '#model/trace.ts';
 import type { Sentence } from '#model/sentence.ts';
@@ -82,7 +85,10 @@ function linesInStart({ plugin, start, scenario }: Fitted, listed: readonly Step
       ...all.slice(-count).map(([at, choice]): Planned => [Math.max(0, at + step.at - old.at), choice]),
     ];
   const hasSameNames = findDifference(plugin.protocol, start, scenario, ['off', 'config']) === null;
-  const isClear = hasSameNames || !step.choices.some((choice) => namesServers(choice, { plugin, scenario }));
+  const namesOtherSite = (choice: Choice): boolean => namesSeveralNodes(choice) && hasOtherLayout(start, scenario);
+  const isClear =
+    hasSameNames ||
+    !step.choices.some((choice) => namesServers(choice, { plugin, scenario }) || namesOtherSite(choice));
   return isClear && step.choices.length <= count
     ? [...ordering, ...step.choices.map((choice): Planned => [step.at, choice])]
     : [];

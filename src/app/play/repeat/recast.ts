@@ -55,6 +55,7 @@ export function matchTargets(nodes: Nodes, isRepairing: boolean, casting: Castin
   cast.match(from, to, targets);
   const unmatched = targets.find((id) => {
     const partner = cast.partnerOf(id);
+    if (partner === id && cast.keepsName(from, id, to)) return false;
     return partner === undefined || (!ignoresLeader && leads(from, id) !== leads(to, partner));
   });
   if (unmatched === undefined) return null;
@@ -94,7 +95,8 @@ function recastPartition(choice: Partition, { from, to, cast, ignoresLeader }: C
   const partnersOf = (nodes: Nodes): NodeId[] =>
     nodes.flatMap((id) => (serversIn(from.world, from.scenario).includes(id) ? (cast.partnerOf(id) ?? []) : id));
   const lacksLeader = leaders.length > 0 && !partnersOf(leaders).some((id) => leads(to, id));
-  if (lacksLeader && !ignoresLeader) return { kind: 'no-leader' };
+  if (lacksLeader && !ignoresLeader && !leaders.every((id) => cast.keepsName(from, id, to)))
+    return { kind: 'no-leader' };
 
   const groups = choice.groups.map(partnersOf);
   const sizeOf = (group: Nodes): number => membersAmong(to, group).length;
@@ -106,7 +108,9 @@ function recastPartition(choice: Partition, { from, to, cast, ignoresLeader }: C
   for (const id of serversIn(to.world, to.scenario).filter((one) => !matched.includes(one))) {
     const reachable = closed.filter((group) => group.some((one) => sideOf(to, id).includes(one)));
     const [smallest] = reachable.toSorted((a, b) => sizeOf(a) - sizeOf(b));
-    (reachable.find((group) => group === groups[majority]) ?? smallest)?.push(id);
+    const { sites } = to.scenario;
+    const ofSite = sites && reachable.find((group) => group.some((one) => sites.of[one] === sites.of[id]));
+    (ofSite ?? reachable.find((group) => group === groups[majority]) ?? smallest)?.push(id);
   }
   const keepsSides = sides.every((side, index) => side.length === 0 || sizeOf(groups[index]!) > 0);
   if (!keepsSides) return { kind: 'no-split' };

@@ -1,5 +1,6 @@
 /** Finds the choices that repeat a step in a run whose servers, links or messages may differ. */
 import { allRepairsAt } from '#app/play/faults/heal.ts';
+import { asSplitOfSites, hasOtherLayout, moveLine } from '#app/play/start/layout-names.ts';
 import { addNodes, removeNodes } from '#app/play/start/other-nodes.ts';
 import { dropsLastMessage, dropsOf, messagesFrom } from '#app/run/last-messages.ts';
 import { reconnectAt, resolveLineAt } from '#app/run/reconnect.ts';
@@ -101,16 +102,30 @@ function translate(
   if (button !== null) return press(button, to, casting);
   if ('packet' in choice && message !== undefined) return findMessage(choice, message, to);
   const present = 'packet' in choice ? choice : removeNodes(choice, absentClients(to, to.world));
-  if (casting === null || 'keepsCuts' in choice || isSymbolic(choice, casting.from))
-    return resolveLineAt(to, to.moments.length - 1, present);
-  const { from } = casting;
-  const choices = repeatChoice(present, casting);
+  const line = casting === null ? present : asLine(present, casting);
+  if (line !== null) return resolveLineAt(to, to.moments.length - 1, line);
+  const { from } = casting!;
+  const choices = repeatChoice(present, casting!);
   if ('kind' in choices || choice.type !== 'partition' || restoresLinks(from.world, choice)) return choices;
   // A drawn partition only cuts, so it must not restore a link that an edit has cut before it.
   return choices.map((one) =>
     one.type === 'partition' && restoresLinks(to.world, one)
       ? (addCuts(to.world, one) ?? { type: 'cut', links: linksBetween(one.groups) })
       : one,
+  );
+}
+
+/** The choice as a line that the other run resolves itself, or null if its servers have to be matched one by one. */
+export function asLine(choice: Choice, { from, to }: Casting): Choice | null {
+  const isLine = 'keepsCuts' in choice || isSymbolic(choice, from);
+  if (!hasOtherLayout(from.scenario, to.scenario)) return isLine ? choice : null;
+  if (isLine) return moveLine(choice, from.scenario, to.scenario);
+  const split = asSplitOfSites(choice, from.scenario);
+  if (split === null) return null;
+  return moveLine(
+    restoresLinks(from.world, choice as typeof split) ? split : { ...split, keepsCuts: true },
+    from.scenario,
+    to.scenario,
   );
 }
 

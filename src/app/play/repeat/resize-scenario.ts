@@ -2,6 +2,9 @@
 import { listsMembers, withClusterSize } from '#app/play/start/cluster-size.ts';
 import { foundersOf } from '#app/play/start/founders.ts';
 import { emptyDiskOf } from '#app/play/start/larger.ts';
+import { matchServers } from '#app/play/start/layout-names.ts';
+import { withLayout } from '#app/play/start/layout.ts';
+import { keepValidLines } from '#app/play/start/resize.ts';
 import { settingsInUse } from '#app/play/start/settings-in-use.ts';
 import { startStrings } from '#app/play/start/strings/en.ts';
 import { startWarning } from '#app/play/start/warning.ts';
@@ -51,7 +54,7 @@ export function* resize(
   const { scenario: built, needsCast } = buildCluster(plugin, start, cluster, total);
   const scenario = disks === undefined ? built : { ...built, disks };
   if (needsCast) {
-    const lines = yield* castPlan({ plugin, scenario: start }, scenario);
+    const lines = yield* castPlan({ plugin, scenario: inLayoutOf(plugin, start, cluster) }, scenario);
     return { scenario: { ...scenario, plan: lines.flatMap(({ line, miss }) => (miss === null ? [line] : [])) }, lines };
   }
   // Times that count the lines show which of them are left.
@@ -67,13 +70,30 @@ export function* resize(
   return { scenario, lines };
 }
 
-/** Settings that list the members give out the roles themselves, and the plan follows them. Otherwise it `needsCast`. */
-function buildCluster(
+/** The start with the cluster's names and sites, but not yet with its size or its settings. */
+export function inLayoutOf(plugin: ProtocolPlugin, start: Scenario, { layout }: Cluster): Scenario {
+  return layout === undefined ? start : withLayout(plugin, start, layout);
+}
+
+interface Built {
+  readonly scenario: Scenario;
+  /** Sites, and settings that list the members, say which server each line means. Otherwise the roles must be found. */
+  readonly needsCast: boolean;
+}
+
+function buildCluster(plugin: ProtocolPlugin, start: Scenario, cluster: Cluster, total: number | undefined): Built {
+  const built = sizeAndConfigure(plugin, inLayoutOf(plugin, start, cluster), cluster, total);
+  if (cluster.layout === undefined) return built;
+  const { scenario } = built;
+  return { ...built, scenario: { ...scenario, plan: keepValidLines(plugin, scenario, scenario.plan) } };
+}
+
+function sizeAndConfigure(
   plugin: ProtocolPlugin,
   start: Scenario,
   { size, settings = {}, overrides = {}, off }: Cluster,
   total: number | undefined,
-): { readonly scenario: Scenario; readonly needsCast: boolean } {
+): Built {
   const configure = (one: Scenario, changes: Scenario['config']): Scenario =>
     Object.keys(changes).length === 0 ? one : withConfig(plugin, one, { ...one.config, ...changes }).scenario;
   const ruled = off === undefined ? start : { ...start, off };
@@ -83,7 +103,7 @@ function buildCluster(
   if (size === undefined || (isSame && !decidesSize)) return { scenario: configure(base, overrides), needsCast: false };
   const options = { ...(total !== undefined && { total }), ...(decidesSize && { settings }) };
   const sized = withClusterSize(plugin, base, size, options);
-  return { scenario: configure(sized, overrides), needsCast: !listsMembers(plugin, base) };
+  return { scenario: configure(sized, overrides), needsCast: !listsMembers(plugin, base) && !base.sites };
 }
 
 /** Like `resize`, but it also gives new servers their disks. The plugin decides whether its starting state allows that. */
@@ -93,7 +113,8 @@ export async function fitCluster(
   cluster: Cluster,
 ): Promise<Fitted | Sentence> {
   const { scenario: built } = buildCluster(plugin, start, cluster, undefined);
-  const completed = cluster.size === undefined ? null : await completeDisks(plugin, start, built);
+  const hasNewServers = cluster.size !== undefined || cluster.layout !== undefined;
+  const completed = !hasNewServers ? null : await completeDisks(plugin, start, built);
   if (completed !== null && !('servers' in completed)) return completed;
   const { scenario, lines } = await inSlices(resize(plugin, start, cluster, completed ?? {}));
   const plan = lines.flatMap((one, line) => (one.miss || one.notes.length > 0 ? [{ line, ...outcomeOf(one) }] : []));
@@ -139,6 +160,7 @@ async function completeDisks(
   before: Scenario,
   scenario: Scenario,
 ): Promise<Scenario | Sentence> {
+  const names = matchServers(before, scenario);
   for (const [id, disk] of Object.entries(scenario.disks)) {
     const problem = problemIn(() => {
       plugin.protocol.format(disk, envOf(plugin.protocol, scenario, id));
@@ -146,12 +168,13 @@ async function completeDisks(
     });
     if (problem === null) continue;
     const gone = JSON.stringify(disk)
-      .split(/\W+/)
-      .find((word) => before.servers.indexOf(word) >= scenario.servers.length);
+      .split(/[\s",:]+/)
+      .find((word) => before.servers.includes(word) && !names.has(word));
     return gone === undefined ? problem : sentence((language) => startStrings[language].resize.refersTo(id, gone));
   }
   const addServersWith = (disk: Plain): Promise<Scenario> => {
-    const added = Object.fromEntries(scenario.servers.slice(before.servers.length).map((id) => [id, disk]));
+    const kept = new Set(names.values());
+    const added = Object.fromEntries(scenario.servers.filter((id) => !kept.has(id)).map((id) => [id, disk]));
     return completeStart(plugin, { ...scenario, disks: { ...scenario.disks, ...added } });
   };
   // The verdict on the ends of logs needs their common beginning on every server.

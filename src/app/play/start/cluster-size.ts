@@ -6,6 +6,7 @@ import { formerSettings } from '#model/scenario-preset.ts';
 import type { Planned, Scenario } from '#model/trace.ts';
 import { LIMITS } from '#model/world.ts';
 import { foundersOf } from './founders.ts';
+import { withSizeInSites } from './layout.ts';
 import { actorsIn, regroup } from './regroup.ts';
 import { resized } from './resize.ts';
 
@@ -23,6 +24,7 @@ export function withClusterSize(
   size: number,
   options: SizeOptions = {},
 ): Scenario {
+  if (scenario.sites !== undefined) return withSizeInSites(plugin, scenario, size, options.total);
   const config = formerSettings(plugin, scenario.config);
   if (config === scenario.config) return withMembers(plugin, scenario, size, options);
   if (size === foundersOf(plugin, scenario).length && options.total === undefined) return scenario;

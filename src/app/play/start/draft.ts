@@ -1,4 +1,5 @@
 /** The rows that the user types, and the scenario or the problem that they give. */
+import { resizeLayout, withLayout } from './layout.ts';
 import { resized } from './resize.ts';
 import { envOf } from '#kernel/initial-world.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
@@ -161,14 +162,17 @@ export interface ReadStart {
   readonly assumed: readonly Sentence[];
 }
 
+function withServerCount(plugin: ProtocolPlugin, scenario: Scenario, count: number): Scenario {
+  if (count === scenario.servers.length) return scenario;
+  return scenario.sites
+    ? withLayout(plugin, scenario, resizeLayout(scenario, count))
+    : resized(plugin, scenario, count);
+}
+
 /** `limit` is the most entries in a row. */
 export function readRows(context: StartContext, rows: readonly Row[], limit = MAX_TYPED_ENTRIES): ReadStart {
   const { plugin, model, scenario: base } = context;
-  const {
-    stopped: _,
-    leftOutFacts: __,
-    ...sized
-  } = rows.length === base.servers.length ? base : resized(plugin, base, rows.length);
+  const { stopped: _, leftOutFacts: __, ...sized } = withServerCount(plugin, base, rows.length);
   const stopped = sized.servers.filter((_id, place) => rows[place]!.isStopped);
   const bare: Scenario = { ...sized, plan: [], disks: {}, ...(stopped.length > 0 && { stopped }) };
   const env = envOf(plugin.protocol, bare, bare.servers[0]!);

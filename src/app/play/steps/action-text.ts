@@ -8,10 +8,10 @@ import {
   requireWholeOperation,
   suggestRequest,
 } from '#app/share/plan-line-problem.ts';
-import { problemIn } from '#app/share/scenario.ts';
+import { problemIn, withNodeNames } from '#app/share/scenario.ts';
 import { buttonOf, choiceFor } from '#app/share/step-lines.ts';
-import { nodesOf } from '#model/choice-nodes.ts';
-import { ALL_WRITES, type Choice, type ChoiceOf } from '#model/choice.ts';
+import { nodesOf, renameNodes } from '#model/choice-nodes.ts';
+import { ALL_WRITES, zoneIn, type Choice, type ChoiceOf } from '#model/choice.ts';
 import { printLinks } from '#model/link-text.ts';
 import { UnknownActionError } from '#model/plan-syntax-error.ts';
 import {
@@ -54,8 +54,13 @@ export function shownChoices({ choices }: Step): readonly Choice[] {
 export function printAction(branch: Branch, step: Step): string {
   if (step.isHeal) return 'heal';
   return shownChoices(step)
-    .map((choice) => (choice.type === 'request' ? printRequest(branch, choice) : printFault(choice)))
+    .map((choice) => (choice.type === 'request' ? printRequest(branch, choice) : printFault(branch.scenario, choice)))
     .join('; ');
+}
+
+/** Writes `Dublin` for `zone:Dublin`, as users do. */
+export function withBareSiteNames({ sites }: Scenario, choice: Choice): Choice {
+  return sites === undefined ? choice : renameNodes(choice, (id) => zoneIn(id) ?? id);
 }
 
 /** Uses the most readable text that is read as the same request. */
@@ -93,7 +98,8 @@ export function exampleActions(branch: Branch): readonly string[] {
   ];
 }
 
-function printFault(choice: Choice): string {
+export function printFault(scenario: Scenario, fault: Choice): string {
+  const choice = withBareSiteNames(scenario, fault);
   const button = buttonOf(choice);
   if (button !== null) return `${button.verb} ${button.node}`;
   if (choice.type === 'crash' && choice.lose === ALL_WRITES && !choice.silent) return `power failure ${choice.node}`;
@@ -120,7 +126,7 @@ export function readAction(branch: Branch, typed: string): Action | Sentence {
     const request = readRequest(branch, text);
     if (request === null && holdsSeveralRequests(text))
       return sentence((language) => stepStrings[language].errors.oneRequest);
-    const action = request ?? { choices: splitActions(text).map((part) => readLine(scenario, part)) };
+    const action = request ?? { choices: splitActions(text).map((part) => readLine(plugin, scenario, part)) };
     const withAdded = withPlannedNodes(
       plugin.protocol,
       scenario,
@@ -150,11 +156,12 @@ function splitActions(text: string): readonly string[] {
   return /^(?:hold )?request\s/.test(text) ? [text] : text.split(/\s*;\s*(?=\S)/);
 }
 
-function readLine(scenario: Scenario, text: string): Choice {
+function readLine(plugin: Branch['plugin'], scenario: Scenario, text: string): Choice {
   if (text.startsWith('hold request ')) return parse(text);
   const [, node] = LOSE_MESSAGES.exec(text) ?? [];
   if (node !== undefined) return choiceFor({ verb: 'lose messages', node });
-  return parse(translatePlanLine(NO_TIME + text, scenario).slice(NO_TIME.length));
+  const line = scenario.sites ? withNodeNames(plugin, scenario, NO_TIME + text) : NO_TIME + text;
+  return parse(translatePlanLine(line, scenario).slice(NO_TIME.length));
 }
 
 /** Reads `[sender:] command [on server]`, where the command is typed as in the Request dialog. Returns null for any other text. */
