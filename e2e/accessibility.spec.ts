@@ -77,6 +77,13 @@ const DIALOGS: readonly (readonly [name: string, open: (lab: Lab) => Promise<voi
       for (const part of await lab.page.getByRole('dialog').locator('summary').all()) await part.click();
     },
   ],
+  [
+    'cluster',
+    async (lab) => {
+      await lab.command('Your own cluster');
+      await lab.page.getByRole('textbox', { name: 'Frankfurt – Dublin' }).fill('');
+    },
+  ],
   ['share', (lab) => lab.command('Share a link')],
   ['compare', (lab) => lab.command('Compare with')],
   ['help', (lab) => lab.command('Help and shortcuts')],

@@ -93,6 +93,17 @@ async function walkSteps(lab: Lab): Promise<void> {
   await expect(list.getByRole('listitem')).toHaveCount(1);
 }
 
+/** Tries each ready layout of "Your own cluster", and then a mistake. */
+async function walkCluster(lab: Lab): Promise<void> {
+  await lab.settles();
+  await lab.page.evaluate(() => window.lab.openDialog({ type: 'cluster' }));
+  const dialog = lab.page.getByRole('dialog');
+  await expect(dialog.locator('textarea')).toBeVisible();
+  for (const layout of await dialog.locator('[aria-pressed]').all()) await click(lab, layout);
+  await dialog.locator('textarea').fill('A: a1 a1');
+  await check(lab);
+}
+
 /** Writes a remark, reads it, and leaves it. */
 async function walkRemarks(lab: Lab): Promise<void> {
   const { page } = lab;
@@ -155,6 +166,7 @@ const WALKS = [
     walkSteps,
     'list',
   ),
+  at('cluster', '#/raft/new-leader', walkCluster),
   at('remarks', '#/raft/election-and-write', walkRemarks),
   at('mode', '?opening', stepToEnd),
   at('mode', '#lesson=figure-8', stepToEnd),

@@ -1,4 +1,5 @@
 /** What a walk does to steps, sizes, remarks and comparisons, and how it undoes that. */
+import { READY_LAYOUTS, withoutSites, withReadyLayout, type ReadyLayout } from '#app/play/cluster/form.ts';
 import { changeSteps } from '#app/play/compare/change-run.ts';
 import { comparisonOf } from '#app/play/compare/comparison-status.ts';
 import { forPartner, partnersOf } from '#app/play/compare/partners.ts';
@@ -9,8 +10,10 @@ import { addRun, moveRunUp, removeRun, setTitle, startWriting, writeHere } from 
 import { goToRun } from '#app/play/remarks/reader.ts';
 import { stepsOf } from '#app/play/repeat/step-list.ts';
 import { foundersOf } from '#app/play/start/founders.ts';
+import { siteNamesOf } from '#app/play/start/layout-names.ts';
 import { plugins } from '#protocols/index.ts';
 import { deleteStep, submitStep } from '#testing/app/edited-steps.ts';
+import { submitCluster, typedForm } from '#testing/app/own-cluster.ts';
 import { CORE_SUBJECTS } from './actions.ts';
 import { reload } from './browsing.ts';
 import { HANDOUT, RUNS, SCREEN } from './snapshot.ts';
@@ -63,6 +66,19 @@ export const EDITS = {
     }
     await resizeRun(walker.lab, foundersOf(plugin, scenario).length);
     await walker.expect('Sizes', before, [...RUNS, ...HANDOUT]);
+  },
+  /** Enters a ready layout in "Your own cluster", or goes back to no sites. */
+  async layout({ lab, controller }, _, option) {
+    if (!controller.can.leaveRun) return;
+    const form = typedForm(lab);
+    const id = pick([...(Object.keys(READY_LAYOUTS) as ReadyLayout[]), null], option)!;
+    await submitCluster(lab, id === null ? withoutSites(form) : withReadyLayout(form, id));
+  },
+  async site({ controller, state }, _, option) {
+    const site = pick(siteNamesOf(state.branch.scenario), option);
+    if (site === undefined) return;
+    const node = `zone:${site}`;
+    await controller.act([option < 40 ? { type: 'crash', node } : { type: 'restart', node }]);
   },
   async branch({ lab, state }, { isFreePlay }, option) {
     if (!isFreePlay) return;

@@ -54,6 +54,8 @@ const WEIGHTS: Partial<Record<ActionName, number>> = {
   undoRedo: 2,
   size: 2,
   sizes: 2,
+  layout: 2,
+  site: 2,
   historyBack: 2,
   otherTab: 2,
 };

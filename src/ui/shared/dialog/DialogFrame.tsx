@@ -16,10 +16,20 @@ interface FrameProps {
   readonly submitLabel?: string;
   /** An extra button beside the submit button. */
   readonly alternative?: ReactNode;
+  /** What follows from the input. It stays in view above the buttons. */
+  readonly status?: ReactNode;
   readonly wide?: boolean;
   /** Defaults to closing the lab's current dialog. */
   readonly close?: (() => void) | undefined;
   readonly invalid?: boolean;
+}
+
+function firstFieldIn(popup: HTMLElement): HTMLElement {
+  return (
+    popup.querySelector<HTMLElement>('[data-first]') ??
+    popup.querySelector<HTMLElement>('form input:not([type=radio]:not(:checked)), form select, form textarea') ??
+    popup
+  );
 }
 
 export function DialogFrame({
@@ -29,6 +39,7 @@ export function DialogFrame({
   submit,
   submitLabel,
   alternative,
+  status,
   wide = false,
   close,
   invalid = false,
@@ -56,13 +67,7 @@ export function DialogFrame({
         <Dialog.Popup
           ref={popup}
           className={`${styles.popup} ${wide ? styles.wide : ''}`}
-          initialFocus={() =>
-            popup.current?.querySelector<HTMLElement>('[data-first]') ??
-            popup.current?.querySelector<HTMLElement>(
-              'form input:not([type=radio]:not(:checked)), form select, form textarea',
-            ) ??
-            popup.current
-          }
+          initialFocus={() => popup.current && firstFieldIn(popup.current)}
         >
           <div className={styles.head}>
             <Dialog.Title className={styles.title}>{title}</Dialog.Title>
@@ -75,6 +80,11 @@ export function DialogFrame({
             {children}
             {submit !== undefined && (
               <div className={`${styles.actions} ${styles.pinned}`}>
+                {status !== undefined && (
+                  <div className={styles.status} role="status">
+                    {status}
+                  </div>
+                )}
                 <Dialog.Close className={controls.button} onClick={() => discardDraft(lab)}>
                   {strings.cancel}
                 </Dialog.Close>

@@ -134,6 +134,8 @@ export const keywords: { readonly [id: string]: string | undefined } = {
   'command:theme-light': 'light mode',
   'command:restart': 'restart this scenario, start over',
   'command:steps': 'change an earlier action, repeat a fault, flapping link, copy as a plan',
+  'command:cluster':
+    'sites, regions, data centres, datacenter, availability zones, multi-region, server names, round trip, like etcd, like ZooKeeper',
   'command:network': 'packet loss',
   'command:help': 'keyboard shortcuts',
   'command:opening': 'what is consensus, getting started',

@@ -38,7 +38,7 @@ export function ScenarioDialog({ plan: given, file: opened }: ScenarioDialogProp
   const lab = useLab();
   const strings = useStrings(dialogStrings).scenario;
   const language = useLabState((state) => state.language);
-  const { file, known, retry, protocol, typed, choose, edit, editOwn } = useTypedScenario(given, opened);
+  const { file, known, retry, protocol, sites, typed, choose, edit, editOwn } = useTypedScenario(given, opened);
   const loadError = typed?.loadErrors[0];
   const wrong =
     loadError === undefined ? undefined : withLabel(strings.invalid, explain(loadError, language, typed!.plugin));
@@ -65,6 +65,7 @@ export function ScenarioDialog({ plan: given, file: opened }: ScenarioDialogProp
           <SizeFields draft={typed.draft} derived={derivedNodes(typed.plugin, typed.scenario.config)} edit={edit} />
         )}
       </div>
+      <SitesField {...sites} />
       {typed === null ? (
         <Coming failed={known.find(({ name }) => name === protocol)?.failed ?? false} retry={retry} />
       ) : (
@@ -151,6 +152,17 @@ function SizeFields({ draft, derived, edit }: SizeProps) {
         <NumberInput value={draft[key]} onChange={(value) => edit({ [key]: value })} min={min} max={max} />
       </Field>
     ));
+}
+
+function SitesField({ names, areKept, keep }: ReturnType<typeof useTypedScenario>['sites']) {
+  const strings = useStrings(dialogStrings).scenario;
+  if (names.length === 0) return null;
+  return (
+    <label className={styles.check}>
+      <input type="checkbox" checked={areKept} onChange={({ target }) => keep(target.checked)} />
+      {strings.keepSites(names)}
+    </label>
+  );
 }
 
 function Coming({ failed, retry }: { readonly failed: boolean; readonly retry: () => void }) {

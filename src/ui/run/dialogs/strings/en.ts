@@ -102,6 +102,7 @@ const en = {
     servers: 'Servers',
     clients: 'Clients',
     seed: 'Seed',
+    keepSites: (sites: readonly string[]) => `Keep the servers in ${joinList(sites)}`,
     plan: 'Plan',
     planHint: (command: string) => `1500ms request c1 ${command}\n2s crash n1\n3s restart n1`,
     /** A plan line that the protocol does not understand. */

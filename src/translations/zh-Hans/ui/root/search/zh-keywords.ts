@@ -117,6 +117,7 @@ export const keywords = {
   'command:theme-light': '浅色模式, 亮色主题',
   'command:restart': '重新开始本场景',
   'command:steps': '修改之前的操作, 重复故障, 链路抖动, 复制为计划',
+  'command:cluster': '站点, 地域, 机房, 数据中心, 可用区, 多地域部署, 节点名称, 往返时间',
   'command:network': '丢包',
   'command:help': '快捷键',
   'command:opening': '什么是共识, 入门',

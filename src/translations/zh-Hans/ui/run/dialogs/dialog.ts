@@ -83,6 +83,7 @@ export const table = translate<typeof dialogStrings>('dialog', {
     servers: '节点数',
     clients: '客户端数',
     seed: '随机种子',
+    keepSites: (sites) => zh`节点仍放在 ${sites.join('、')}`,
     plan: '计划',
     planHint: (command) => `1500ms request c1 ${command}\n2s crash n1\n3s restart n1`,
     misfit: (line, why) => zh`第 ${line} 行：${why}`,
