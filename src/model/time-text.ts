@@ -13,8 +13,3 @@ export function millisIn(word: string): Millis | null {
 export function wholeMillisIn(word: string): Millis | null {
   return /\.(?:\d{4,}s|\d+(?:ms)?)$/.test(word) ? null : millisIn(word);
 }
-
-/** An outage, a wait or a write time, as in `795 ms` or `3.3 s`. The units are the same in every language. */
-export function formatSpan(ms: Millis): string {
-  return ms < 1_000 ? `${Math.round(ms)} ms` : `${(ms / 1_000).toFixed(1)} s`;
-}

@@ -68,6 +68,8 @@ export const en = {
     `the table has no server "${name}"; it has ${names.join(', ')}`,
   startOf: (protocol: string) => `${protocol} starts from this state, with omitted values filled in:`,
   stopped: 'stopped',
+  noSingleLeader:
+    'survive needs a protocol whose writes all go through one leader: raft, zab, or multi-paxos with a variant other than basic',
   noQuestions: (protocol: string) =>
     `there are no questions about ${protocol}; ask supports raft, paxos, zab and two-phase`,
   noOrigin: (protocol: string) => `"possible" is not a question about ${protocol}; it needs raft or paxos`,

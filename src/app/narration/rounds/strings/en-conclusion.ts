@@ -1,12 +1,19 @@
 /** The sentences of a conclusion that belong to no particular protocol, and the labels of its experiments. */
-import { capitalise, exactDuration, formatNumber, groupedQuantity, joinList, plural } from '#base/english.ts';
+import {
+  capitalise,
+  exactDuration,
+  formatNumber,
+  groupedQuantity,
+  joinList,
+  plural,
+  roughDuration,
+} from '#base/english.ts';
 import type { TimeLimit } from '#checks/timeouts.ts';
 import type { WriteFate } from '#model/story/conclusion.ts';
 import { defineStrings } from '#model/language.ts';
 import type { NodeId, Outcome } from '#model/protocol.ts';
 import type { SettingNames } from '#model/setting-names.ts';
 import { does, nodeList, requestText, writeList, writesDo } from '#model/strings/en-phrases.ts';
-import { formatSpan } from '#model/time-text.ts';
 import { withCause } from '#model/wording.ts';
 
 type Nodes = readonly NodeId[];
@@ -145,12 +152,12 @@ const en = {
       : `Of ${total} writes in the traffic, ${joinList(counts.map(([outcome, count]) => `${count} ${OUTCOMES[outcome]}`))}.`,
   writesStopped: (outages: number, totalMs: number) =>
     outages === 1
-      ? `Writes stopped for ${formatSpan(totalMs)}.`
-      : `Writes stopped ${outages === 2 ? 'twice' : `${outages} times`}, for ${formatSpan(totalMs)} in total.`,
+      ? `Writes stopped for ${roughDuration(totalMs)}.`
+      : `Writes stopped ${outages === 2 ? 'twice' : `${outages} times`}, for ${roughDuration(totalMs)} in total.`,
   waited: (client: NodeId, waits: number, longestMs: number) =>
     waits === 1
-      ? `${client} waited ${formatSpan(longestMs)} for a write.`
-      : `The longest wait for a write was ${formatSpan(longestMs)}, at ${client}.`,
+      ? `${client} waited ${roughDuration(longestMs)} for a write.`
+      : `The longest wait for a write was ${roughDuration(longestMs)}, at ${client}.`,
   notResumed: (client: NodeId) => `${client}’s writes stopped succeeding.`,
   inFlight: (writes: Writes, to: NodeId) => `${writesDo(writes)} still open, because the request can still reach ${to}`,
   mayBeRetried: (writes: Writes) => `${writesDo(writes)} still open, and may be sent again`,

@@ -1,0 +1,94 @@
+/** Says what a cluster survives, for the page and as Markdown. */
+import { roughDuration } from '#base/english.ts';
+import { joinSentences } from '#base/prose.ts';
+import type { Failure } from '#checks/survival/failures.ts';
+import { hasFailed, type Cell, type Survey } from '#checks/survival/survey.ts';
+import type { Language } from '#model/language.ts';
+import { bold, escapeMarkdown, markdownTable } from './markdown.ts';
+import { survivalStrings } from './strings/en-survival.ts';
+
+interface SurvivalText {
+  readonly headline: string;
+  readonly details: string;
+}
+
+/** The failing rows that a headline names: the sites that must not go down, or else the first row. */
+function namedFailures(failed: readonly Cell[]): readonly Failure[] {
+  const lostSites = failed.filter(({ failure, verdict }) => failure.kind === 'site-down' && verdict === 'no-quorum');
+  const [first] = failed;
+  const isAnyServer = first!.failure.kind === 'leader-crashes';
+  return [...new Set((lostSites.length > 0 && !isAnyServer ? lostSites : [first!]).map(({ failure }) => failure))];
+}
+
+export function describeSurvey({ cluster, cells, failures, leaderSites }: Survey, language: Language): SurvivalText {
+  const { headline, details } = survivalStrings[language];
+  if (cells.every(({ verdict }) => verdict === 'cannot-lead'))
+    return { headline: headline.noLeader, details: details.timeoutsTooShort };
+  const times = cells.flatMap(({ writeMs }) => (writeMs === null ? [] : [writeMs.min, writeMs.max]));
+  const outages = cells.flatMap(({ outageMs }) => (outageMs !== null && outageMs.median > 0 ? outageMs : []));
+  const site = cluster.sites?.of[cluster.clients[0]!] ?? null;
+  const longest = (figure: 'median' | 'worst'): number => Math.max(...outages.map((outage) => outage[figure]));
+  const figures = [
+    ...(times.length === 0 ? [] : [details.writeTime(site, Math.min(...times), Math.max(...times))]),
+    ...(outages.length === 0 ? [] : [details.outage(longest('median'), longest('worst'))]),
+  ];
+  const failed = failures.flatMap((failure) => cells.filter((cell) => cell.failure === failure && hasFailed(cell)));
+  if (failed.length === 0)
+    return {
+      headline: leaderSites[0] === null ? headline.anyServer : headline.anySite,
+      details: joinSentences(figures),
+    };
+  const named = namedFailures(failed);
+  const isUnstable = failed.find(({ failure }) => failure === named[0])!.verdict === 'unstable';
+  const others = new Set(failed.map(({ failure }) => failure)).size - named.length;
+  return {
+    headline: isUnstable ? headline.neverSettles(named) : headline.stops(named),
+    details: joinSentences([...(others === 0 ? [] : [details.otherFailures(others)]), ...figures]),
+  };
+}
+
+interface CellText {
+  /** The median outage, or why there is no figure. */
+  readonly outage: string;
+  readonly worst: string | null;
+  /** The write time, or that the client is cut off. */
+  readonly write: string | null;
+}
+
+export function describeCell({ cluster }: Survey, { verdict, outageMs, writeMs }: Cell, language: Language): CellText {
+  const strings = survivalStrings[language].cell;
+  if (verdict !== 'survives' && verdict !== 'no-client') return { outage: strings[verdict], worst: null, write: null };
+  const { median, worst } = outageMs!;
+  const range = writeMs && [...new Set([writeMs.min, writeMs.max])].join('–');
+  return {
+    outage: median === 0 ? strings.noOutage : roughDuration(median),
+    worst: roughDuration(worst) === roughDuration(median) ? null : strings.worst(worst),
+    write: range === null ? strings.noClient(cluster.clients[0]!) : `${range} ms`,
+  };
+}
+
+export function surveyMarkdown(survey: Survey, language: Language): string {
+  const strings = survivalStrings[language];
+  const { failures, leaderSites, cells, seeds } = survey;
+  const { headline, details } = describeSurvey(survey, language);
+  const hasSites = leaderSites[0] !== null;
+  const print = (cell: Cell): readonly string[] => {
+    const { outage, worst, write } = describeCell(survey, cell, language);
+    const first = hasFailed(cell) ? bold(outage) : escapeMarkdown(worst === null ? outage : `${outage} (${worst})`);
+    const second = escapeMarkdown(write ?? '');
+    return hasSites ? [write === null ? first : `${first} · ${second}`] : [first, second];
+  };
+  const { headings } = strings;
+  const columns = hasSites
+    ? leaderSites.map((site) => headings.leaderIn(site!))
+    : [headings.outage, headings.writeTime];
+  const rows = failures.map((failure) => [
+    escapeMarkdown(strings.failure(failure)),
+    ...cells.filter((cell) => cell.failure === failure).flatMap(print),
+  ]);
+  return [
+    `${bold(headline)} ${escapeMarkdown(details)}`,
+    markdownTable([headings.failure, ...columns].map(escapeMarkdown), rows),
+    joinSentences([...(hasSites ? [strings.legend] : []), strings.method(seeds)]),
+  ].join('\n\n');
+}

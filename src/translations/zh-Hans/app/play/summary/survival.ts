@@ -1,0 +1,58 @@
+import type { survivalStrings } from '#app/play/summary/strings/en-survival.ts';
+import { roughDuration } from '#base/english.ts';
+import type { Failure } from '#checks/survival/failures.ts';
+import { translate } from '#model/translation.ts';
+import { joinList, zh } from '#translations/zh-Hans/zh-text.ts';
+
+const CLAUSES = {
+  none: '没有故障',
+  'leader-crashes': 'Leader 崩溃',
+  'leader-cut-off': 'Leader 被隔离',
+  'leader-disk-stuck': 'Leader 的磁盘卡住',
+  'follower-crashes': '一个 Follower 崩溃',
+  'follower-link-cut': '一个 Follower 与 Leader 的链路中断',
+};
+
+function clauseOf(failure: Failure): string {
+  if (failure.kind === 'site-link-cut') return zh`${failure.sites.join('–')} 链路中断`;
+  if ('site' in failure) return failure.kind === 'site-down' ? zh`${failure.site} 宕机` : zh`${failure.site} 被隔离`;
+  return CLAUSES[failure.kind];
+}
+
+const anyOf = (failures: readonly Failure[]): string => joinList(failures.map(clauseOf), '或');
+
+export const table = translate<typeof survivalStrings>('survival', {
+  failure: clauseOf,
+  headline: {
+    anySite: '失去任何一个站点，集群都能继续工作。',
+    anyServer: '失去任何一个节点，集群都能继续工作。',
+    stops: (failures) => zh`如果${anyOf(failures)}，写入将无法恢复。`,
+    neverSettles: (failures) => zh`如果${anyOf(failures)}，写入将反复中断。`,
+    noLeader: '即使没有故障，也没有节点能保持 Leader 身份。',
+  },
+  details: {
+    otherFailures: (count) => zh`另有 ${count} 种故障也会让写入中断。`,
+    timeoutsTooShort: '请试试更长的超时时间。',
+    writeTime: (site, minMs, maxMs) =>
+      zh`${site === null ? '' : zh`来自 ${site} 的`}写入耗时 ${minMs === maxMs ? minMs : `${minMs} 至 ${maxMs}`} ms。`,
+    outage: (medianMs, worstMs) =>
+      zh`失去 Leader 会让写入中断约 ${roughDuration(medianMs)}，最差的一次运行为 ${roughDuration(worstMs)}。`,
+  },
+  headings: {
+    failure: '故障',
+    leaderIn: (site) => zh`Leader 在 ${site}`,
+    outage: '中断',
+    writeTime: '写入耗时',
+  },
+  cell: {
+    noOutage: '无',
+    worst: (ms) => zh`最差 ${roughDuration(ms)}`,
+    noClient: (client) => zh`${client} 无法连通`,
+    'no-quorum': '写入停止：没有多数派',
+    'no-leader': '写入停止：没有 Leader',
+    unstable: '反复中断',
+    'cannot-lead': '无法担任 Leader',
+  },
+  method: (seeds) => zh`以上是模拟时间，不含客户端的重试。中断时长是 ${seeds} 次运行的中位数。`,
+  legend: '每个单元格先给出中断时长，再给出之后的写入耗时。',
+});
