@@ -56,6 +56,11 @@ export const PARTS: readonly Part[] = [
     load: () => import('./rounds.ts'),
   },
   {
+    name: 'outages',
+    description: 'processor time of the table of single failures, and cost of the summary of a run of 50,000 events',
+    load: () => import('./outages.ts'),
+  },
+  {
     name: 'steps',
     description:
       'cost of editing a step, in replays of the same run, at 5,000 and 50,000 events, and the heap after 100 edits',

@@ -70,10 +70,7 @@ test.each([
   ['raft --servers "East: e1 e2 e3; West: w1 w2" --round-trips 20ms', 'Writes stop for good if East goes down.'],
   ['zab --servers "A: a1 a2; B: b1 b2" --round-trips 20ms', 'Writes stop for good if A goes down or B goes down.'],
   ['raft --servers 2', 'Writes stop for good if the leader crashes.'],
-  [
-    'multi-paxos --servers "A: a1 a2; B: b1 b2; C: c3" --round-trips 20ms',
-    'Writes never settle if A–B is cut.',
-  ],
+  ['multi-paxos --servers "A: a1 a2; B: b1 b2; C: c3" --round-trips 20ms', 'Writes never settle if A–B is cut.'],
   ['raft --servers "A: a1; B: b1; C: c3" --round-trips 2s', 'No server stays the leader, even without a failure.'],
 ])('survive %s exits with 1 and names the row', async (options, headline) => {
   const { code, out } = await call(`survive ${options} --seeds 2`);
@@ -112,6 +109,6 @@ test.each([
     const lab = median(cells.filter(({ kind }) => kind === 'leader-crashes').map(({ outageMs }) => outageMs!.median));
     const kills = MEASUREMENTS.filter((row) => row['kind'] === 'kill' && row['case']!.startsWith(name));
     const real = median(kills.map((row) => Number(row['write_gap'])));
-      expect(Math.abs(lab / real - 1)).toBeLessThanOrEqual(0.25);
+    expect(Math.abs(lab / real - 1)).toBeLessThanOrEqual(0.25);
   },
 );
