@@ -43,6 +43,10 @@ export function inEachLanguage<T>(make: (language: Language) => T): Localized<T>
   return new LocalizedValue(make) as unknown as Localized<T>;
 }
 
+export function isLocalized(value: unknown): value is Localized<unknown> {
+  return value instanceof LocalizedValue;
+}
+
 /**
  * Declares a string table. Translations refer to it by `name`, which must be unique.
  * @__NO_SIDE_EFFECTS__

@@ -24,3 +24,23 @@ export function isNumberOrTime(word: string): boolean {
 export function isName(word: string): boolean {
   return word.length <= MAX_NAME_LENGTH && hasNameCharacters(word) && !isNumberOrTime(word);
 }
+
+const ANY_NAME = new RegExp(NAME, 'gu');
+
+/** The words of a command or a setting that can be names. Both `fra-1` and the `c1` of `c1.3` are among them. */
+export function possibleNamesIn(text: string): readonly string[] {
+  return [...(text.match(ANY_NAME) ?? []), ...text.split(/\W+/)];
+}
+
+/** Renames the nodes in a command or a setting. `rename` returns any other word as it is. */
+export function renameIn(text: string, rename: (word: string) => string): string {
+  return text.replaceAll(ANY_NAME, (word) => {
+    const renamed = rename(word);
+    return renamed === word ? word.replaceAll(/\w+/g, (part) => rename(part)) : renamed;
+  });
+}
+
+/** A pattern that matches these names where they are not part of a longer one. */
+export function patternOfNames(names: readonly string[]): string {
+  return String.raw`(?<!\w[.-]?)(?:${names.map((name) => name.replaceAll('.', '[.]')).join('|')})(?![.-]?\w)`;
+}

@@ -1,6 +1,6 @@
 /** Patterns for the ids of operations, such as `c1.2`, which notes and verdicts contain as plain text. */
 
-export const ID = String.raw`[a-z]+\d+\.\d+`;
+export const ID = String.raw`\w[\w.-]{0,31}\.\d+`;
 
 /** The ends of a word. Punctuation between two letters or digits belongs to the word, as in `db-c1.2`. */
 export const WORD_START = String.raw`(?<![\w/]|\w[-.:@#])`;

@@ -33,3 +33,9 @@ export function serverOf(operation: Operation, moments: readonly Moment[]): Node
 export function areConcurrent(a: Operation, b: Operation): boolean {
   return a.invoked.seq < (b.returned?.seq ?? Infinity) && b.invoked.seq < (a.returned?.seq ?? Infinity);
 }
+
+/** The client and the number of an id such as `c1.2`. A client's name can have dots of its own. */
+export function splitOperationId(id: OpId): readonly [client: NodeId, number: number] {
+  const dot = id.lastIndexOf('.');
+  return [id.slice(0, dot), Number(id.slice(dot + 1))];
+}

@@ -2,9 +2,11 @@
  * A plugin is everything that a folder under `protocols/` exports: a protocol with its views, properties, rules,
  * scenarios and strings. The rest of the lab works with any plugin.
  */
+import { cachedPerName } from '#base/maps.ts';
 import type { Founders } from '#model/start.ts';
 import type { Actions } from './actions.ts';
 import type { DiskModel } from './cause.ts';
+import { bindToCluster, hasUsualNames, type DescribedCluster } from './described-cluster.ts';
 import type { Guides } from './story/guide.ts';
 import type { StageView } from './stage-view.ts';
 import type { Language, Localized } from './language.ts';
@@ -151,7 +153,34 @@ export interface Measurements {
 
 /** Returns the variant of the plugin that applies to this scenario. */
 export function pluginFor(general: ProtocolPlugin, scenario: Scenario): ProtocolPlugin {
-  return general.variant?.(scenario) ?? general;
+  const unbound = originals.get(general) ?? general;
+  const plugin = unbound.variant?.(scenario) ?? unbound;
+  const { servers, sites } = scenario;
+  return isOwnCluster(plugin, scenario) ? withCluster(plugin, JSON.stringify({ servers, sites })) : plugin;
+}
+
+/** Whether the user has named the servers, or put them in sites. */
+export function isOwnCluster({ protocol }: ProtocolPlugin, { servers, sites }: Scenario): boolean {
+  return (
+    (sites !== undefined || !hasUsualNames(servers)) && protocol.nodes === undefined && protocol.attached === undefined
+  );
+}
+
+const originals = new WeakMap<ProtocolPlugin, ProtocolPlugin>();
+
+const TEXT_PARTS: readonly string[] = ['views', 'stageView', 'strings', 'roundTable', 'questions', 'startModel'];
+
+/** The plugin with texts that know a cluster, given as JSON. It is always the same object, because caches are keyed by it. */
+const withCluster = cachedPerName((plugin: ProtocolPlugin, cluster: string): ProtocolPlugin => {
+  const texts = Object.entries(plugin).filter(([key]) => TEXT_PARTS.includes(key));
+  const variant = { ...plugin, ...bindToCluster(Object.fromEntries(texts), JSON.parse(cluster) as DescribedCluster) };
+  originals.set(variant, plugin);
+  return variant;
+});
+
+/** Whether two runs have the same plugin, whatever their clusters are. */
+export function isSamePlugin(a: ProtocolPlugin, b: ProtocolPlugin): boolean {
+  return (originals.get(a) ?? a) === (originals.get(b) ?? b);
 }
 
 /** The notes whose coverage is reported after a search. */

@@ -1,5 +1,6 @@
 /** Names the ids of operations in what a plugin draws and says. Keys and values are always shown as they are stored. */
 import { appStrings } from '#app/strings/en.ts';
+import { cachedPerObject } from '#base/maps.ts';
 import { getOwn } from '#base/own.ts';
 import type { Choice } from '#model/choice.ts';
 import type { Language } from '#model/language.ts';
@@ -8,13 +9,18 @@ import { isOwnName } from '#model/own-name.ts';
 import type { Panel } from '#model/panels/panels.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { timerText } from '#model/protocol-strings.ts';
+import type { NodeId } from '#model/protocol.ts';
 import type { StageView } from '#model/stage-view.ts';
 import type { Trace } from '#model/trace.ts';
 
 const CLIENT_AND_NUMBER = String.raw`(c\d)\.(0|[1-9]\d*)${WORD_END}`;
 const ANY_ID = new RegExp(WORD_START + CLIENT_AND_NUMBER, 'g');
-const ID_AMONG_VALUES = new RegExp(ID_START + CLIENT_AND_NUMBER, 'g');
 const LIKE_AN_ID = new RegExp(WORD_START + ID + WORD_END, 'g');
+
+const idAmongValues = cachedPerObject((clients: readonly NodeId[]): RegExp => {
+  const names = [String.raw`c\d`, ...clients.map((id) => id.replaceAll('.', '[.]'))].join('|');
+  return new RegExp(String.raw`${ID_START}(${names})\.(0|[1-9]\d*)${WORD_END}`, 'g');
+});
 
 /** The fields that hold values, identify something or are sent as commands. */
 const DATA_FIELDS = new Set(['value', 'copies', 'id', 'subject', 'op', 'command', 'choices']);
@@ -56,7 +62,7 @@ export function readablePanel(run: RunInput, language: Language, panel: Panel): 
     return readable(run, { ...panel, rows: panel.rows.map((row) => ({ ...row, copies: readable(run, row.copies) })) });
   if (run.plugin.measurable) return readable(run, panel);
   return rewriteIds(panel, (text, field) =>
-    text.replaceAll(ID_AMONG_VALUES, (id, client: string, number: string) => {
+    text.replaceAll(idAmongValues(run.scenario.clients), (id, client: string, number: string) => {
       if (wasTyped(run, id)) return id;
       const isProse = field === 'title' || /[.。]$/.test(text);
       return isProse ? appStrings[language].request(client, number) : `${client} #${number}`;
@@ -77,7 +83,7 @@ export function readableStage(run: RunInput, stage: StageView): StageView {
 
 /** Changes the texts that may have an id. The other parts are not copied, because caches are keyed by them. */
 function rewriteIds<T>(value: T, change: (text: string, field: string) => string, field = ''): T {
-  if (typeof value === 'string') return /c\d\.\d/.test(value) ? (change(value, field) as T) : value;
+  if (typeof value === 'string') return /\w\.\d/.test(value) ? (change(value, field) as T) : value;
   if (typeof value !== 'object' || value === null) return value;
   if (Array.isArray(value)) {
     const items = value.map((item: unknown) => rewriteIds(item, change, field));

@@ -51,7 +51,7 @@ function printLine(choice: Choice): string {
 
 /** Throws if the line is neither a button nor a choice. */
 function parseLine(line: string): Choice {
-  const [, verb, node] = /^(isolate|reconnect|lose messages) ([\w.:-]+)$/.exec(line) ?? [];
+  const [, verb, node] = /^(isolate|reconnect|lose messages) ([\p{L}\w.:-]+)$/u.exec(line) ?? [];
   return node === undefined ? parse(line) : choiceFor({ verb: verb as Button['verb'], node });
 }
 

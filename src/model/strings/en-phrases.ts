@@ -1,9 +1,23 @@
 /** English phrases that the stories of all protocols share, so that nodes and values are written the same way. */
 import { joinList } from '#base/english.ts';
+import { describedCluster } from '#model/described-cluster.ts';
 import type { NodeId } from '#model/protocol.ts';
+import { withSiteNames } from '#model/sites.ts';
 
-export const inOrder = (nodes: readonly NodeId[]): readonly NodeId[] =>
-  [...new Set(nodes)].toSorted((a, b) => a.length - b.length || (a < b ? -1 : 1));
+/** In the user's own cluster, the servers follow the other nodes in the order of the scenario. */
+export function compareNodes(a: NodeId, b: NodeId): number {
+  const { servers = [], sites } = describedCluster() ?? {};
+  const order = [...Object.values(sites?.of ?? {}), ...servers];
+  return order.indexOf(a) - order.indexOf(b) || a.length - b.length || (a < b ? -1 : Number(a > b));
+}
+
+export const inOrder = (nodes: readonly NodeId[]): readonly NodeId[] => [...new Set(nodes)].toSorted(compareNodes);
+
+/** The servers, with a site's name in place of all of its own. */
+export function sitesOrServers(nodes: readonly NodeId[]): readonly string[] {
+  const { servers = [], sites } = describedCluster() ?? {};
+  return sites === undefined ? nodes : withSiteNames(sites, nodes, (node) => servers.includes(node));
+}
 
 /** 'n1, n2 and n3', in order and without repeats. It names every node, for instructions that the reader must follow. */
 export function nodeNames(nodes: readonly NodeId[], conjunction: 'and' | 'or' = 'and'): string {
@@ -15,7 +29,7 @@ const MOST_NAMED_SERVERS = 4;
 /** The number of servers if there are too many to name, or else 0, and the nodes that are still named. */
 export function countServers(nodes: readonly NodeId[]): { readonly count: number; readonly named: readonly NodeId[] } {
   const all = inOrder(nodes);
-  const others = all.filter((node) => !/^n\d+$/.test(node));
+  const others = all.filter((node) => !(describedCluster()?.servers.includes(node) ?? /^n\d+$/.test(node)));
   const count = all.length - others.length;
   return count > MOST_NAMED_SERVERS ? { count, named: others } : { count: 0, named: all };
 }

@@ -1,9 +1,10 @@
 /** Everything that is needed to tell one run in one language. */
 import { isBuiltIn } from '#app/plugins/notation.ts';
 import { StaleReads } from '#checks/stale-reads.ts';
+import { bindToCluster } from '#model/described-cluster.ts';
 import { keyValueAccesses } from '#model/story/accesses.ts';
 import type { Language } from '#model/language.ts';
-import type { ProtocolPlugin } from '#model/plugin.ts';
+import { isOwnCluster, type ProtocolPlugin } from '#model/plugin.ts';
 import type { SettingNames } from '#model/setting-names.ts';
 import type { StageView } from '#model/stage-view.ts';
 import type { RoundTable } from '#model/story/story.ts';
@@ -34,5 +35,11 @@ export async function loadVoice(plugin: ProtocolPlugin, scenario: Scenario, lang
   const stageView = views?.[language] ?? null;
   const accesses = roundTable?.accesses ?? (plugin.spec?.touches === undefined ? null : keyValueAccesses);
   const staleReads = accesses && new StaleReads(accesses, Object.keys(scenario.disks).length === 0);
-  return { plugin, scenario, language, roundTable, stageView, strings: storyStrings[language], staleReads };
+  const strings = forCluster({ plugin, scenario }, storyStrings[language]);
+  return { plugin, scenario, language, roundTable, stageView, strings, staleReads };
+}
+
+/** Lets the functions in a table write their texts with the run's own names and sites. */
+export function forCluster<T>({ plugin, scenario }: Pick<Voice, 'plugin' | 'scenario'>, table: T): T {
+  return isOwnCluster(plugin, scenario) ? bindToCluster(table, scenario) : table;
 }

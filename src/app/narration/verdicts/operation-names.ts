@@ -3,6 +3,7 @@ import { wasTyped, type RunInput } from '#app/plugins/notation.ts';
 import type { Branch } from '#app/run/branch.ts';
 import { items } from '#base/sequence.ts';
 import type { Language } from '#model/language.ts';
+import { splitOperationId } from '#model/operation.ts';
 import type { OpId } from '#model/protocol.ts';
 import { operationStrings } from './strings/en-operations.ts';
 
@@ -25,7 +26,7 @@ export function nameRecordedOperations(
   // The logs of attached programs are searched by these ids, and their clients repeat the same commands.
   if (plugin.protocol.attached !== undefined) return text;
   return operationStrings[language].named(text, (id) => {
-    const [client, command] = [id.split('.')[0]!, commandOf(id) ?? null];
+    const [client, command] = [splitOperationId(id)[0], commandOf(id) ?? null];
     // Random tests often write a request's own id. Its name then contains that value, so both readings stay true.
     const [verb, key, value] = command?.split(' ') ?? [];
     const writesOwnId = verb === 'put' && key !== id && value === id;

@@ -11,6 +11,7 @@ import { findDifference } from '#app/share/scenario-difference.ts';
 import { whyOf } from '#app/play/stepping/why-state.ts';
 import type { TimelineState } from '#app/screen/timeline.ts';
 import { withEntry } from '#app/work/workspace.ts';
+import { isSamePlugin } from '#model/plugin.ts';
 import type { Millis } from '#model/protocol.ts';
 import { print } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';
@@ -174,7 +175,8 @@ export class Comparison {
       const isVariantOf = (start: Scenario): boolean =>
         findDifference(plugin.protocol, start, steps?.start ?? branch.scenario, ['off', 'config']) === null;
       const isVariant =
-        plugin === before.plugin && [before.steps?.start ?? before.scenario, original.scenario].some(isVariantOf);
+        isSamePlugin(plugin, before.plugin) &&
+        [before.steps?.start ?? before.scenario, original.scenario].some(isVariantOf);
       const shared = { trace, steps, position: cursor, checksum: null };
       if (own === undefined) await a.run.openShared(plugin, shared, isVariant ? original : null, true);
       else a.run.openBranch(own.id);

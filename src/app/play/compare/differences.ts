@@ -10,6 +10,7 @@ import { hasEnded } from '#checks/properties.ts';
 import { playEvent } from '#app/run/simulate.ts';
 import { clockSchedulerUntil } from '#kernel/schedule.ts';
 import type { Language } from '#model/language.ts';
+import { isSamePlugin } from '#model/plugin.ts';
 import type { Millis } from '#model/protocol.ts';
 import { isFull } from '#app/run/stored-size.ts';
 import { eventTitle, isSameEvent, whatDiffers } from './first-event.ts';
@@ -68,7 +69,7 @@ class Scan {
   constructor(runs: Pair<Branch>, language: Language) {
     this.branches = mapPair(runs, (branch) => cutAfter(branch, branch.moments.length - 1));
     this.language = language;
-    this.sameProtocol = runs[0].plugin === runs[1].plugin;
+    this.sameProtocol = isSamePlugin(runs[0].plugin, runs[1].plugin);
   }
 
   /** Whether either run hits the event limit before this time. */

@@ -1,5 +1,6 @@
 /** How the nodes of two runs differ at a moment. */
 import type { Language } from '#model/language.ts';
+import { isSamePlugin } from '#model/plugin.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { modelStrings } from '#model/strings/strings.ts';
 import type { Position } from './summary.ts';
@@ -17,7 +18,7 @@ export interface NodeDifference {
  * For different protocols, only status and role are compared.
  */
 export function nodeDifferences(a: Position, b: Position, language: Language): readonly NodeDifference[] {
-  const whole = a.branch.plugin === b.branch.plugin;
+  const whole = isSamePlugin(a.branch.plugin, b.branch.plugin);
   const [here, there] = [shown(a, whole, language), shown(b, whole, language)];
   const down = new Set([...here.down, ...there.down]);
   return [...new Set([...here.fields.keys(), ...there.fields.keys()])].flatMap((key) => {

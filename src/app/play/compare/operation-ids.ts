@@ -1,6 +1,7 @@
 /** Matches the operations of two runs, of which only one may have read a key before a plan's `write`. */
 import type { Branch } from '#app/run/branch.ts';
 import { isReadThenWrite } from '#app/run/user-actions.ts';
+import { splitOperationId } from '#model/operation.ts';
 import type { NodeId, OpId } from '#model/protocol.ts';
 
 type ClientState = { readonly operations: number; readonly queue: readonly unknown[] };
@@ -21,8 +22,7 @@ export function comparableIds({ plugin, moments }: Branch, seq: number): (op: Op
     reads.set(choice.node, [...(reads.get(choice.node) ?? []), operations + queue.length]);
   }
   return (op) => {
-    const [client = '', digits] = op.split('.');
-    const number = Number(digits);
+    const [client, number] = splitOperationId(op);
     const earlier = reads.get(client)?.filter((read) => read <= number) ?? [];
     if (earlier.length === 0) return op;
     return earlier.includes(number) ? null : `${client}.${number - earlier.length}`;

@@ -5,7 +5,7 @@
 import { chosenSettings } from '#app/share/scenario.ts';
 import { withSiteSetting } from '#app/share/sites.ts';
 import type { Choice } from '#model/choice.ts';
-import type { ProtocolPlugin } from '#model/plugin.ts';
+import { isSamePlugin, type ProtocolPlugin } from '#model/plugin.ts';
 import { kindOfTimer } from '#model/protocol.ts';
 import { printPlan } from '#model/text.ts';
 import type { Planned, Scenario } from '#model/trace.ts';
@@ -23,7 +23,7 @@ export interface Translated extends Setup {
  * too. Lines that name a message are kept only if the protocol `isRelated`, as an edited version of a file is.
  */
 export function forProtocol(from: Setup, plugin: ProtocolPlugin, isRelated = false): Translated {
-  if (plugin === from.plugin) return { plugin, scenario: from.scenario, leftOut: [] };
+  if (isSamePlugin(plugin, from.plugin)) return { plugin, scenario: from.scenario, leftOut: [] };
   const changed = Object.entries(from.scenario.config).filter(([name, chosen]) =>
     from.plugin.protocol.settings.some(({ key, value }) => key === name && value !== chosen),
   );

@@ -5,7 +5,7 @@ import { controllerOf } from '#app/play/stepping/controller.ts';
 import { panelIdsIn } from '#app/screen/scenario-picture.ts';
 import type { Shared } from '#app/share/shared.ts';
 import type { LoadError } from '#app/share/strings/load-error.ts';
-import type { ProtocolPlugin } from '#model/plugin.ts';
+import { isSamePlugin, type ProtocolPlugin } from '#model/plugin.ts';
 import type { Trace } from '#model/trace.ts';
 import { carriedMoments, carryOver } from '#app/play/repeat/carry-over.ts';
 import { comparisonOf } from './comparison-status.ts';
@@ -53,7 +53,7 @@ export function compareWith(lab: Lab, other: Setup | Changed | Branch): Promise<
       'moments' in other ? { ...atStart(traceOf(other)), steps: other.steps } : await repeatOn(branch, other);
     lab.run.remember();
     const { comparison } = await openBeside(lab, other.plugin, shared);
-    const isSame = other.plugin === branch.plugin;
+    const isSame = isSamePlugin(other.plugin, branch.plugin);
     const { drawers } = lab.screen;
     // The other protocol does not have the scenario's panels.
     if (!isSame && panelIdsIn(drawers.getState().picture).length > 0) drawers.setState({ picture: null });

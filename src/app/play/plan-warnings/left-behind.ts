@@ -5,6 +5,7 @@ import { resolveLine } from '#kernel/plan.ts';
 import { nodeOf, nodesOf } from '#model/choice-nodes.ts';
 import { parseAlias, zoneIn, type Choice, type ChoiceOf } from '#model/choice.ts';
 import { hasWorkload } from '#model/clients.ts';
+import { possibleNamesIn } from '#model/name-syntax.ts';
 import type { NodeId, Protocol } from '#model/protocol.ts';
 import { sentence, type Sentence } from '#model/sentence.ts';
 import { serversIn } from '#model/servers.ts';
@@ -74,7 +75,7 @@ function listDifferences(scenario: Scenario, world: World, { node, to }: Placeme
 
 /** `isolate n1` is translated to a line that lists every client, which its author did not. */
 function names({ choice, typed }: Line, client: NodeId): boolean {
-  return nodesOf(choice).includes(client) && typed.split(/\W+/).includes(client);
+  return nodesOf(choice).includes(client) && possibleNamesIn(typed).includes(client);
 }
 
 /** Whether the client sends anything from where `line` leaves it, or has no other purpose than to be there. */

@@ -12,6 +12,7 @@ import { leaderOf, withLeaderName } from '#kernel/plan.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
 import { nodesOf } from '#model/choice-nodes.ts';
 import { CATEGORY, LEADER, type Choice } from '#model/choice.ts';
+import { possibleNamesIn } from '#model/name-syntax.ts';
 import type { Millis } from '#model/protocol.ts';
 import { isPlacement } from '#model/servers.ts';
 import { printPlan } from '#model/text.ts';
@@ -84,7 +85,7 @@ export function withFollowingRepairs(original: Setup, other: Setup): Scenario {
 
 /** An operator's command can name servers too. */
 export function namesServers(choice: Choice, { scenario }: Setup): boolean {
-  const words = [...nodesOf(choice), ...(choice.type === 'request' ? choice.command.split(/\W+/) : [])];
+  const words = [...nodesOf(choice), ...(choice.type === 'request' ? possibleNamesIn(choice.command) : [])];
   return words.some((word) => scenario.servers.includes(word));
 }
 

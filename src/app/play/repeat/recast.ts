@@ -7,6 +7,7 @@ import { refusal } from '#kernel/permits.ts';
 import { nodesOf, renameNodes } from '#model/choice-nodes.ts';
 import { CATEGORY, type Choice, type ChoiceOf } from '#model/choice.ts';
 import type { LinkId } from '#model/ids.ts';
+import { renameIn } from '#model/name-syntax.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { serversIn } from '#model/servers.ts';
 import { print } from '#model/text.ts';
@@ -67,7 +68,7 @@ export function matchTargets(nodes: Nodes, isRepairing: boolean, casting: Castin
 function withPartners(choice: Choice, cast: Cast): Choice {
   const rename = (id: NodeId): NodeId => cast.partnerOf(id) ?? id;
   const renamed = renameNodes(choice, rename);
-  return renamed.type === 'request' ? { ...renamed, command: renamed.command.replaceAll(/\w+/g, rename) } : renamed;
+  return renamed.type === 'request' ? { ...renamed, command: renameIn(renamed.command, rename) } : renamed;
 }
 
 function isRepair(choice: Choice): boolean {

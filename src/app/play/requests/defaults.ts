@@ -5,6 +5,8 @@ import { controllerOf } from '#app/play/stepping/controller.ts';
 import { clientsOf } from '#app/run/branch.ts';
 import { momentOf, type LabState } from '#app/state.ts';
 import { nextNumber } from '#model/actions.ts';
+import { renameIn } from '#model/name-syntax.ts';
+import { isOwnCluster } from '#model/plugin.ts';
 import type { TypedRequest } from './send.ts';
 
 /** An open task supplies whatever the user has not chosen by opening the dialog from a card. */
@@ -56,9 +58,13 @@ export function offeredExamples(state: LabState): readonly { readonly example: s
     scenario,
   } = state.branch;
   const { world } = momentOf(state);
+  const own = isOwnCluster(state.branch.plugin, scenario) ? scenario.servers : [];
+  const names = new Map(own.map((id, index) => [`n${index + 1}`, id]));
   return commands.examples.flatMap((example) => {
-    const command = actions?.adaptExample === undefined ? example : actions.adaptExample(example, { scenario, world });
-    const lacksServer = actions !== undefined && command?.match(/\bn\d\b/g)?.some((id) => !(id in world.nodes));
+    const named = renameIn(example, (word) => names.get(word) ?? word);
+    const command = actions?.adaptExample === undefined ? named : actions.adaptExample(named, { scenario, world });
+    const lacksServer =
+      actions !== undefined && command?.split(/[\s,]/).some((id) => /^n\d$/.test(id) && !(id in world.nodes));
     return command === null || lacksServer ? [] : [{ example, command }];
   });
 }

@@ -1,5 +1,6 @@
 /** The size of a cluster as the user sees it. A scenario that lists its members also has spare servers, which do not count. */
 import { renameNodes } from '#model/choice-nodes.ts';
+import { renameIn } from '#model/name-syntax.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { NodeId, Plain } from '#model/protocol.ts';
 import { formerSettings } from '#model/scenario-preset.ts';
@@ -86,6 +87,6 @@ export function renameLine([at, choice]: Planned, names: ReadonlyMap<NodeId, Nod
     return names.get(id) ?? id;
   };
   const named = renameNodes(choice, rename);
-  const line = named.type === 'request' ? { ...named, command: named.command.replaceAll(/\w+/g, rename) } : named;
+  const line = named.type === 'request' ? { ...named, command: renameIn(named.command, rename) } : named;
   return isKept ? [[at, line]] : [];
 }

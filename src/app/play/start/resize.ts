@@ -1,5 +1,6 @@
 /** Adapts a scenario to a different number of servers, keeping the parts that still apply. */
 import { replay } from '#kernel/replay.ts';
+import { possibleNamesIn } from '#model/name-syntax.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Scenario } from '#model/trace.ts';
 import { planLineProblem } from '#app/share/plan-line-problem.ts';
@@ -16,7 +17,7 @@ export function resized(plugin: ProtocolPlugin, given: Scenario, servers: number
   const gone = were.slice(servers);
   // A setting may have been chosen in a larger cluster.
   const isGone = (word: string): boolean => gone.includes(word) || Number(/^n(\d+)$/.exec(word)?.[1]) > servers;
-  const names = (text: unknown): boolean => typeof text === 'string' && text.split(/\W+/).some(isGone);
+  const names = (text: unknown): boolean => typeof text === 'string' && possibleNamesIn(text).some(isGone);
   const settings = Object.fromEntries(Object.entries(config).filter(([, value]) => !names(value)));
   const parts = { servers, clients, seed, network, off, uncorrected };
   const kept = assemble(plugin, { ...parts, settings }).scenario;

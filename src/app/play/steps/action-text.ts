@@ -39,12 +39,12 @@ export interface Action {
 
 /** Plan lines begin with a time, which the field does not have. */
 const NO_TIME = '0ms ';
-const SENDER = /^([a-z][\w.,:-]*)(?::\s|：)\s*(.+)$/i;
+const SENDER = /^([\p{L}\d][\p{L}\w.,:-]*)(?::\s|：)\s*(.+)$/u;
 const USUAL_REQUEST = /^(?:write|read|propose)(?:\s|$)/i;
 /** Other commands can contain these prepositions themselves, so only `on` names their server. */
-const USUAL_SERVER = /^(.+?)\s+(?:on|at|to|from)\s+(?:the\s+)?([a-z]\S*)$/i;
-const LOSE_MESSAGES = /^lose (?:the )?messages (?:of )?([\w-]+)$/i;
-const SERVER = /^(.+?)\s+on\s+(?:the\s+)?([a-z]\S*)$/i;
+const USUAL_SERVER = /^(.+?)\s+(?:on|at|to|from)\s+(?:the\s+)?(?!\d+(?:\.\d+)?(?:m?s)?$)([\p{L}\d]\S*)$/iu;
+const LOSE_MESSAGES = /^lose (?:the )?messages (?:of )?(\S+)$/i;
+const SERVER = /^(.+?)\s+on\s+(?:the\s+)?(?!\d+(?:\.\d+)?(?:m?s)?$)([\p{L}\d]\S*)$/iu;
 
 /** The choices that the user sees. Those that only prepare a request, such as placing its client, are left out. */
 export function shownChoices({ choices }: Step): readonly Choice[] {

@@ -1,9 +1,9 @@
 /** The syntax of each condition. A pattern's named groups are the condition's fields, which `names.ts` validates. */
 import { goalError, requireName } from './errors.ts';
 
-const OP = String.raw`(?<op>(?<client>[\w-]+)\.[1-9]\d*)`;
-const NODE = String.raw`(?<node>[A-Za-z]\S*)`;
-const LINK = String.raw`(?<node>[\w-]+)>(?<peer>[\w-]+)`;
+const OP = String.raw`(?<op>(?<client>[^\s=]+)\.[1-9]\d*)`;
+const NODE = String.raw`(?<node>(?!\d+(?: |$))\S+)`;
+const LINK = String.raw`(?<node>[^\s>]+)>(?<peer>[^\s>]+)`;
 const SERVERS = String.raw`(?<servers>\d+)`;
 const ENDING = String.raw`(?<outcome>\S+)(?: (?<value>.+))?`;
 const COMPARISON = String.raw` ?(?<sign><=|>=|[≤≥<>=]) ?(?<number>\d+(?:\.\d+)?)`;

@@ -25,6 +25,7 @@ import { cli, LANGUAGE } from '#cli/strings/strings.ts';
 import { badInputOf } from '#library/input.ts';
 import { partsOf } from '#library/scenario-parts.ts';
 import { shortName } from '#model/own-name.ts';
+import { isSamePlugin } from '#model/plugin.ts';
 import type { Millis } from '#model/protocol.ts';
 import { printPlan } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';
@@ -96,7 +97,9 @@ async function newRuns(context: Context, flags: Flags, first?: string, second?: 
   const { lines, ...b } = changed(
     context,
     flags,
-    translated.plugin === a.plugin ? translated : { ...translated, scenario: withFollowingRepairs(a, translated) },
+    isSamePlugin(translated.plugin, a.plugin)
+      ? translated
+      : { ...translated, scenario: withFollowingRepairs(a, translated) },
     base.builtIn !== undefined && translated.plugin === a.plugin,
   );
   const why = startProblem(b);
@@ -107,7 +110,7 @@ async function newRuns(context: Context, flags: Flags, first?: string, second?: 
   const leftOut = flags['b-plan'] === undefined ? translated.leftOut : [];
   if (leftOut.length > 0) context.warn(problems.leftOut(LETTERS[1], leftOut));
   for (const warning of lines.flatMap(describeLine)) context.warn(`${LETTERS[1]}: ${warning}`);
-  if (a.plugin !== b.plugin && Object.keys(a.scenario.disks).length > 0) context.warn(problems.noDisks);
+  if (!isSamePlugin(a.plugin, b.plugin) && Object.keys(a.scenario.disks).length > 0) context.warn(problems.noDisks);
   if (base.recording !== undefined) warnOfNewRun(context, base.recording, a);
   const begin = async (side: 0 | 1, setup: Setup): Promise<Branch> => {
     const { trace, warnings } = await repeatActions(base.recording, setup);

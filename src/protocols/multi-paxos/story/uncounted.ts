@@ -1,6 +1,7 @@
 /** An earlier round has told that acceptors report their votes, so a proposer must not seem to ignore one. */
 import { joinSentences } from '#base/prose.ts';
 import type { NodeId } from '#model/protocol.ts';
+import { compareNodes } from '#model/strings/en-phrases.ts';
 import { ruleOn } from '#protocols/multi-paxos/node/rules.ts';
 import { inSlot, knownSlots } from '#protocols/multi-paxos/node/slots.ts';
 import type { ReportedVote, SlotRange } from '#protocols/multi-paxos/node/state.ts';
@@ -54,5 +55,8 @@ export function withUncounted(
   const voters = votes
     .filter((vote) => vote.slot === slot && valueKey(vote.value) === valueKey(value))
     .map(({ by }) => by);
-  return joinSentences([text, strings.didNotWait(scene.node, voters.toSorted(), { slot, value: valueText(value) })]);
+  return joinSentences([
+    text,
+    strings.didNotWait(scene.node, voters.toSorted(compareNodes), { slot, value: valueText(value) }),
+  ]);
 }

@@ -99,8 +99,10 @@ function planInPlace(typed: Typed, { servers }: Env): readonly PlannedBallot[] |
 
 /** Gives the ballots to added servers that only propose. They keep their order, and their rounds if there is room. */
 function addProposers(plan: readonly PlannedBallot[], { servers: own }: Env) {
-  const servers = Array.from({ length: LIMITS.servers }, (_, at) => `n${at + 1}`);
-  const spare = servers.slice(own.length);
+  const usual = Array.from({ length: LIMITS.servers }, (_, at) => `n${at + 1}`);
+  const free = [...usual.slice(own.length), ...usual.slice(0, own.length)].filter((id) => !own.includes(id));
+  const spare = free.slice(0, LIMITS.servers - own.length);
+  const servers = [...own, ...spare];
   if (spare.length === 0) return null;
   const moved = new Map<Ballot, Ballot>();
   for (const { ballot } of plan) {

@@ -2,6 +2,7 @@
 import { joinSentences } from '#base/prose.ts';
 import type { NodeId } from '#model/protocol.ts';
 import type { Entry, Line } from '#model/story/story.ts';
+import { compareNodes } from '#model/strings/en-phrases.ts';
 import type { PaxosStoryStrings, PrepareCause } from '#protocols/paxos/strings/en-story.ts';
 import { highestVote, recordOf, type PaxosObserved } from '#protocols/paxos/verify/observer.ts';
 import { isBallotInFlight, lacksQuorum, tallyOf, type PaxosLines, type PaxosScene } from './scene.ts';
@@ -36,7 +37,7 @@ function uncountedVote(scene: PaxosScene, ballot: number, counted: readonly Node
   const vote = highestVote(uncounted);
   if (vote === null || vote.vVal === adopted?.vVal || vote.vBal <= (adopted?.vBal ?? -1)) return null;
   const voters = uncounted.filter(({ vVal }) => vVal === vote.vVal).map(({ node }) => node);
-  return { voters: [...new Set(voters)].toSorted(), value: vote.vVal! };
+  return { voters: [...new Set(voters)].toSorted(compareNodes), value: vote.vVal! };
 }
 
 /** An earlier round has told what the acceptors reported, so the proposer would otherwise seem to ignore a vote. */

@@ -4,6 +4,7 @@ import type { EndOfRun, Statement } from '#model/story/conclusion.ts';
 import type { Language } from '#model/language.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { contactsOf, runningAmong } from '#model/reach.ts';
+import { compareNodes } from '#model/strings/en-phrases.ts';
 import { memberInTransit, statusOf } from '#protocols/ring/node/membership.ts';
 import { numberSetting } from '#protocols/ring/node/settings.ts';
 import { ringConclusionStrings, type Shortage } from '#protocols/ring/strings/en-conclusion.ts';
@@ -37,7 +38,7 @@ interface Placement {
 }
 
 const namesOf = (keys: readonly CountedKey[]): readonly string[] => keys.map(({ key }) => key);
-const distinct = (nodes: readonly NodeId[]): readonly NodeId[] => [...new Set(nodes)].toSorted();
+const distinct = (nodes: readonly NodeId[]): readonly NodeId[] => [...new Set(nodes)].toSorted(compareNodes);
 
 export function tellPlacement(
   end: EndOfRun,

@@ -1,4 +1,5 @@
 /** Follows what each join, leave or removal does to the rings on the disks. */
+import { splitOperationId } from '#model/operation.ts';
 import type { NodeId, OpId } from '#model/protocol.ts';
 import { isAdmin, isRingCommand, type AdminCommand } from '#protocols/ring/node/commands.ts';
 import { statusOf, type Membership } from '#protocols/ring/node/membership.ts';
@@ -68,8 +69,8 @@ export function removedServer(
 
 /** Whether the disk records the refusal of this command, or of a later one from the same client. */
 export function hasRefused(disk: Disk, op: OpId): boolean {
-  const [client = '', seq] = op.split('.');
-  return (disk?.refused?.[client]?.seq ?? 0) >= Number(seq);
+  const [client, seq] = splitOperationId(op);
+  return (disk?.refused?.[client]?.seq ?? 0) >= seq;
 }
 
 /** Whether the ring allows a command. One server moves at a time, but a removal cannot wait for that. */

@@ -3,6 +3,7 @@ import { keyCount } from '#base/key-table.ts';
 import { joinPhrases } from '#base/prose.ts';
 import type { NodeId } from '#model/protocol.ts';
 import type { RingArc, RingKey, RingOwner, RingPanel, Statement, Tone } from '#model/panels/panels.ts';
+import { compareNodes } from '#model/strings/en-phrases.ts';
 import { statement } from '#protocols/shared/kit/view/panels.ts';
 import { memoryOf } from '#protocols/ring/verify/records.ts';
 import { statusOf, versionOf } from '#protocols/ring/node/membership.ts';
@@ -19,7 +20,7 @@ export function ringPanelOf(
   const { ring, routes, keys, change } = contents;
   const owners = Object.keys(ring).filter((node) => statusOf(ring, node) !== 'gone');
   return {
-    owners: owners.toSorted().map((node) => ownerOf(contents, node, strings)),
+    owners: owners.toSorted(compareNodes).map((node) => ownerOf(contents, node, strings)),
     arcs: (change?.isJoin === false ? change.before : routes).arcs.map((arc) => arcOf(contents, arc, strings)),
     keys: keys.map((key) => keyOf(contents, key, strings)),
     servers: serverRingOf(contents, strings),

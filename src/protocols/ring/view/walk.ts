@@ -4,6 +4,7 @@ import { joinPhrases } from '#base/prose.ts';
 import type { NodeId, OpId } from '#model/protocol.ts';
 import { reaches } from '#model/reach.ts';
 import type { KeyColumn, KeyCopy, RingWalk, WalkStop } from '#model/panels/server-ring.ts';
+import { compareNodes } from '#model/strings/en-phrases.ts';
 import { idsOf } from '#protocols/shared/conflicts/node/items.ts';
 import { allReplicasOf, CIRCLE, positionOf, tokensOf } from '#protocols/ring/node/routes.ts';
 import type { Request } from '#protocols/ring/node/state.ts';
@@ -73,7 +74,10 @@ function remarkOn(contents: RingContents, operation: OperationFocus, node: NodeI
   if (lost.length > 0) return says.overwrote(key, lost);
   const undelivered = undeliveredTo(contents, node, key);
   if (undelivered !== null) return says.deletedHint(undelivered);
-  return decisionRemark(contents, operation, node, says) || (hints.length > 0 ? says.keepsHints(hints.toSorted()) : '');
+  return (
+    decisionRemark(contents, operation, node, says) ||
+    (hints.length > 0 ? says.keepsHints(hints.toSorted(compareNodes)) : '')
+  );
 }
 
 /** A copy that lacks an acknowledged write is stale until its update has arrived. */

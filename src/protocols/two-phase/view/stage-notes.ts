@@ -1,4 +1,5 @@
 /** The line beside a server that names an earlier step which the chart does not show. An ordinary commit or abort has none. */
+import { compareNodes } from '#model/strings/en-phrases.ts';
 import type { EmittedNote } from '#protocols/shared/kit/view/stage.ts';
 import { operationOf } from '#protocols/shared/transactions/node/placement.ts';
 import type { NoteParams } from '#protocols/two-phase/node/notes.ts';
@@ -16,7 +17,7 @@ export function noteOf(notes: Notes, tid: string, { answers }: TwoPhaseObserved,
   if (own.some(({ note }) => note === 'inquiry-answered-from-log')) return strings.repliedFromLog;
   if (hasIgnoredPromise(own)) return strings.ignoredPromise;
   const peers = own.flatMap((one) => (one.note === 'peer-aborts-itself' ? [one.with.to] : []));
-  if (peers.length > 0) return strings.sentAbort([...new Set(peers)].toSorted());
+  if (peers.length > 0) return strings.sentAbort([...new Set(peers)].toSorted(compareNodes));
   return presumptionNote(own, strings);
 }
 

@@ -3,6 +3,7 @@ import { toObject } from '#base/key-table.ts';
 import type { Label, NodeSummary } from '#model/stage-view.ts';
 import type { Language } from '#model/language.ts';
 import type { NodeId } from '#model/protocol.ts';
+import { compareNodes } from '#model/strings/en-phrases.ts';
 import type { Topics } from '#model/view.ts';
 import { isClientAnswer, isClientCall } from '#protocols/shared/client/node/wire.ts';
 import { clientMessageLabel, keyValueOperations } from '#protocols/shared/client/view/stage.ts';
@@ -144,7 +145,9 @@ function remarkOn(
 function describeMiscount({ phase, votes, participants }: Coordination, language: Language): string {
   const yes = votes.filter(([, vote]) => vote !== 'no').map(([node]) => node);
   const needed = phase === 'committed' ? participants.length : yes.length;
-  return yes.length > 0 && new Set(yes).size < needed ? twoPhaseStageStrings[language].counted(yes.toSorted()) : '';
+  return yes.length > 0 && new Set(yes).size < needed
+    ? twoPhaseStageStrings[language].counted(yes.toSorted(compareNodes))
+    : '';
 }
 
 /** The acceptors that have responded to a takeover in Paxos Commit. */

@@ -6,6 +6,7 @@ import { toObject } from '#base/key-table.ts';
 import { joinPhrases, joinSentences, withRemark } from '#base/prose.ts';
 import type { TableCell, TablePanel } from '#model/panels/panels.ts';
 import type { Env } from '#model/protocol.ts';
+import { compareNodes } from '#model/strings/en-phrases.ts';
 import { ballotLabel } from '#protocols/shared/ballots/node/ballot.ts';
 import { latestOf } from '#protocols/shared/kit/verify/records.ts';
 import { runningServers } from '#protocols/shared/kit/verify/running.ts';
@@ -65,7 +66,7 @@ export function tables(
       .toReversed()
       .map(([tid, { promised, accepted }]) => {
         const alike = Map.groupBy(
-          Object.keys(accepted).toSorted(),
+          Object.keys(accepted).toSorted(compareNodes),
           (voter) => `${accepted[voter]!.vote} ${accepted[voter]!.ballot}`,
         );
         const votes = [...alike.values()].map((voters) => {

@@ -6,6 +6,7 @@
 import { countWhile } from '#base/binary-search.ts';
 import { append, at, replace, sequence, type Sequence } from '#base/sequence.ts';
 import { withoutKey } from '#base/table.ts';
+import { splitOperationId } from '#model/operation.ts';
 import type { Observer } from '#model/property.ts';
 import type { Draft, Millis, NodeId, OpId } from '#model/protocol.ts';
 import { shallowEqual } from '#model/turn.ts';
@@ -164,8 +165,7 @@ const CLAIMS: { readonly [C in keyof ClaimParams]?: Observe<ClaimParams[C]> } = 
     if (counterOf(zxid) === own.length + 1) observed.proposed = { ...observed.proposed, [epoch]: append(own, value) };
   },
   reads(observed, _node, { op, mode, epoch, lastCommitted: zxid }) {
-    const [client = '', number] = op.split('.');
-    const seq = Number(number);
+    const [client, seq] = splitOperationId(op);
     if (mode === 'sync' && seq > (observed.syncedReads[client]?.seq ?? 0))
       observed.syncedReads = { ...observed.syncedReads, [client]: { seq, epoch, zxid } };
   },

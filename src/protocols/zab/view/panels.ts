@@ -10,6 +10,7 @@ import type {
   PhasePanel,
   PhaseRow,
 } from '#model/panels/panels.ts';
+import { compareNodes } from '#model/strings/en-phrases.ts';
 import type { Moment } from '#model/world.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { contentsText, statement, tablePanel } from '#protocols/shared/kit/view/panels.ts';
@@ -248,8 +249,8 @@ function electionText({ env, vote, electing }: ServerState, { standing: strings 
   const { recvset = {}, finalizing = false } = electing ?? {};
   const agree = Object.keys(recvset).filter((id) => recvset[id]!.leader === vote.leader && isVoter(env, id));
   return finalizing
-    ? strings.finalizing(vote.leader, agree.toSorted())
-    : strings.voting(vote.leader, vote.peerEpoch, vote.zxid, agree.toSorted(), quorumSize(env));
+    ? strings.finalizing(vote.leader, agree.toSorted(compareNodes))
+    : strings.voting(vote.leader, vote.peerEpoch, vote.zxid, agree.toSorted(compareNodes), quorumSize(env));
 }
 
 function follows(

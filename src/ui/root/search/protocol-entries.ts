@@ -5,7 +5,7 @@ import type { Lab } from '#app/lab.ts';
 import { beginScenario } from '#app/play/scenarios/open-scenario.ts';
 import { offeredSettings } from '#model/presets.ts';
 import type { Language } from '#model/language.ts';
-import type { ProtocolPlugin } from '#model/plugin.ts';
+import { isSamePlugin, type ProtocolPlugin } from '#model/plugin.ts';
 import type { ScenarioPreset } from '#model/scenario-preset.ts';
 import type { SubjectDescription } from '#model/subject.ts';
 import { loadRouteStrings } from '#ui/pages/load/strings/route.ts';
@@ -20,7 +20,7 @@ import { createEntry, type Entry } from './entry.ts';
 async function showItem(lab: Lab, plugin: ProtocolPlugin, item: Item): Promise<void> {
   const [first] = plugin.scenarios;
   const { plugin: current, hasRun } = lab.store.getState();
-  if (current !== plugin || !hasRun) await lab.open(plugin, first!.scenario, first!.id);
+  if (!isSamePlugin(current, plugin) || !hasRun) await lab.open(plugin, first!.scenario, first!.id);
   lab.closePage();
   comparisonOf(lab).getState()?.activate(0);
   lab.screen.drawers.setState({

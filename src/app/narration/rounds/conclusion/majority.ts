@@ -4,6 +4,7 @@ import { serversAsked, type Operation } from '#model/operation.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { contactsOf, runningAmong } from '#model/reach.ts';
 import { serversIn } from '#model/servers.ts';
+import { sitesIn } from '#model/sites.ts';
 import type { EndOfRun, Summary, Voters } from '#model/story/conclusion.ts';
 import type { Moment, World } from '#model/world.ts';
 
@@ -49,11 +50,21 @@ function examine(
   const running = runningAmong(world, nodes);
   const group = { size: nodes.length, names: nodes.length === servers.length ? null : nodes };
   const isMajority = (some: readonly NodeId[]): boolean => 2 * some.length > nodes.length;
-  if (!isMajority(running)) return { kind: 'stopped', running: running.length, ...group };
+  if (!isMajority(running))
+    return { kind: 'stopped', running: running.length, sites: sitesDownIn(world, servers), ...group };
   const able = runningAmong(world, proposers).filter((node) => isMajority(contactsOf(world, node, running)));
   if (able.length === 0) return { kind: 'split', ...group };
   const reached = contactsOf(world, client, asked);
   // A server that reaches one of them may forward the request.
   const isCutOff = reached.length > 0 && reached.every((node) => contactsOf(world, node, able).length === 0);
   return isCutOff ? { kind: 'minority', client, reached } : null;
+}
+
+/** The sites that have servers, all of which are down. */
+function sitesDownIn({ network, nodes }: World, servers: readonly NodeId[]): readonly string[] {
+  const sites = sitesIn(network);
+  if (sites === null) return [];
+  return [...Map.groupBy(servers, (id) => sites.of[id]!)].flatMap(([site, own]) =>
+    own.every((id) => nodes[id]!.status === 'down') ? [site] : [],
+  );
 }

@@ -13,7 +13,7 @@ import type { WriteFate } from '#model/story/conclusion.ts';
 import { defineStrings } from '#model/language.ts';
 import type { NodeId, Outcome } from '#model/protocol.ts';
 import type { SettingNames } from '#model/setting-names.ts';
-import { does, nodeList, requestText, writeList, writesDo } from '#model/strings/en-phrases.ts';
+import { does, nodeList, requestText, sitesOrServers, writeList, writesDo } from '#model/strings/en-phrases.ts';
 import { withCause } from '#model/wording.ts';
 
 type Nodes = readonly NodeId[];
@@ -38,7 +38,14 @@ export interface DeadEnd {
 
 /** Why a request had no majority. `names` are the voters, or null if those are all the servers. */
 export type MissingMajority =
-  | { readonly kind: 'stopped'; readonly running: number; readonly size: number; readonly names: Nodes | null }
+  | {
+      readonly kind: 'stopped';
+      readonly running: number;
+      readonly size: number;
+      readonly names: Nodes | null;
+      /** The sites that were down. */
+      readonly sites: readonly string[];
+    }
   | { readonly kind: 'split'; readonly size: number; readonly names: Nodes | null }
   | { readonly kind: 'minority'; readonly client: NodeId; readonly reached: Nodes };
 
@@ -61,13 +68,16 @@ function deadEndText({ server, kind }: DeadEnd): string {
 }
 
 function missingMajorityText(missing: MissingMajority): string {
-  if (missing.kind === 'minority')
-    return `${missing.client} reached only ${nodeList(missing.reached)}, which ${plural(missing.reached.length, 'was', 'were')} cut off from the majority`;
+  if (missing.kind === 'minority') {
+    const reached = sitesOrServers(missing.reached);
+    return `${missing.client} reached only ${nodeList(reached)}, which ${plural(reached.length, 'was', 'were')} cut off from the majority`;
+  }
   const { names, size } = missing;
   const none = names === null ? 'no server' : `none of ${nodeList(names)}`;
   if (missing.kind === 'split') return `${none} could reach a majority`;
   if (missing.running === 0) return `${none} was running`;
-  return `only ${missing.running} of ${names === null ? `${size} servers` : nodeList(names)} ${plural(missing.running, 'was', 'were')} running, too few for a majority`;
+  const cause = missing.sites.length === 0 ? '' : `${does(missing.sites, 'was', 'were')} down, so `;
+  return `${cause}only ${missing.running} of ${names === null ? `${size} servers` : nodeList(names)} ${plural(missing.running, 'was', 'were')} running, too few for a majority`;
 }
 
 function readText({ client, server, key, values, isInitial }: ToldRead, adjective = ''): string {

@@ -3,6 +3,7 @@
  * proposer in "Paxos Made Moderately Complex" §2). A ballot is stored as one integer, so that it can be compared and
  * sorted as a number.
  */
+import { describedCluster, hasUsualNames } from '#model/described-cluster.ts';
 import type { NodeId } from '#model/protocol.ts';
 
 /** 0 means no ballot. */
@@ -47,11 +48,12 @@ export function ballotText(ballot: Ballot): string {
 
 /**
  * Formats a ballot for display as `3:n2`, because `3.2` looks like a decimal number. The papers also use a pair of a
- * number and a server ("The Part-Time Parliament" §2.2). Servers are always named n1, n2, …, so the cluster is not
- * needed.
+ * number and a server ("The Part-Time Parliament" §2.2). If the servers have other names, it is `3.2`, which fits
+ * where a name would not.
  */
 export function ballotLabel(ballot: Ballot): string {
-  return ballot < PROPOSERS ? '–' : `${roundOf(ballot)}:n${placeIn(ballot)}`;
+  const hasOwnNames = !hasUsualNames(describedCluster()?.servers ?? []);
+  return ballot < PROPOSERS || hasOwnNames ? ballotText(ballot) : `${roundOf(ballot)}:n${placeIn(ballot)}`;
 }
 
 function placeIn(ballot: Ballot): number {

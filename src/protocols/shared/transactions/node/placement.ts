@@ -57,7 +57,8 @@ export function numberOf(tid: string, clients: readonly NodeId[]): number {
 
 /** The client and operation number of a transaction. `c1.3/2` is a retry of c1's third operation. */
 export function requestOf(tid: string): { readonly client: NodeId; readonly seq: number } {
-  const dot = tid.indexOf('.');
+  const slash = tid.indexOf('/');
+  const dot = tid.lastIndexOf('.', slash < 0 ? Infinity : slash);
   return dot < 0
     ? { client: tid, seq: 0 }
     : { client: tid.slice(0, dot), seq: Number.parseInt(tid.slice(dot + 1), 10) };
@@ -84,7 +85,8 @@ export function colourOf(tid: string): number {
   return (seq - 1) * LIMITS.clients + (Number.parseInt(client.replace(/\D/g, ''), 10) || 1);
 }
 
-/** The name of the transaction with that number: `c1.3`. */
+/** The name of the transaction with that number: `c1.3`. It is not known if the client has another kind of name. */
 export function nameOf(number: number): string {
+  if (number === 0) return '–';
   return `c${((number - 1) % LIMITS.clients) + 1}.${Math.floor((number - 1) / LIMITS.clients) + 1}`;
 }

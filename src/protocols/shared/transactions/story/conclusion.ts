@@ -2,6 +2,7 @@
 import { ranked, type EndOfRun, type Statement, type Summary } from '#model/story/conclusion.ts';
 import type { Language } from '#model/language.ts';
 import type { NodeId, Plain } from '#model/protocol.ts';
+import { compareNodes } from '#model/strings/en-phrases.ts';
 import { serverConclusionStrings } from '#protocols/shared/kit/strings/en-conclusion.ts';
 import { isTransaction, readsOnly, type TransactionId } from '#protocols/shared/transactions/node/operations.ts';
 import { operationOf } from '#protocols/shared/transactions/node/placement.ts';
@@ -120,7 +121,7 @@ export function writeStatuses(
     const attempts = byOperation.get(op);
     if (attempts === undefined) return null;
     const results = attempts.map(resultOf);
-    const servers = [...new Set(attempts.flatMap(({ appliedBy }) => [...appliedBy]))].toSorted();
+    const servers = [...new Set(attempts.flatMap(({ appliedBy }) => [...appliedBy]))].toSorted(compareNodes);
     if (results.includes('mixed')) return { fate: 'unknown', servers, say: strings.mixed };
     if (results.includes('commit'))
       return { fate: 'committed', servers, say: serverConclusionStrings[language].committed };
