@@ -4,8 +4,10 @@ import { storyStrings } from '#app/narration/rounds/strings/en.ts';
 import { transcriptOf } from '#app/narration/rounds/transcript.ts';
 import { describeRulesOff, rulesOff } from '#app/narration/rules/rules-off.ts';
 import { nameRecordedOperations } from '#app/narration/verdicts/operation-names.ts';
+import { escapeMarkdown } from '#app/play/summary/markdown.ts';
 import { printRemark, type SavedRemark } from '#app/share/remark-lines.ts';
 import type { RunRecord } from '#library/record.ts';
+import { summariseTrace } from '#library/summary.ts';
 import type { RoundsResult } from '#library/types.ts';
 import { isOwnName, shortName } from '#model/own-name.ts';
 import { pluginFor, type ProtocolPlugin } from '#model/plugin.ts';
@@ -26,6 +28,7 @@ interface Output {
   /** Null without `--rounds`. */
   readonly story: RoundsResult | null;
   readonly remarks?: readonly SavedRemark[] | undefined;
+  readonly hasSummary?: boolean | undefined;
 }
 
 export interface Report extends Checked {
@@ -49,7 +52,14 @@ export function printReports(context: Context, reports: readonly Report[], link:
   const { quote, run, checked } = cli.handout;
   if (reports[0]!.text === null)
     writeJson(context, { ...(title !== '' && { title }), ...first, ...(next.length > 0 && { next }), link });
-  else {
+  else if (first!.summary !== undefined) {
+    // Only Markdown is printed, so that it can be pasted as it is.
+    const heading = title === '' ? [] : [`# ${escapeMarkdown(title)}\n`];
+    const sections = reports.map(({ text }, index) =>
+      next.length === 0 ? text : `## ${run(index + 1, reports.length)}\n\n${text}`,
+    );
+    context.write([...heading, ...sections].join('\n'));
+  } else {
     const heading = title === '' ? '' : `${headed('title', quote(title))}\n`;
     const sections = reports.map(({ text }, index) => `\n${run(index + 1, reports.length)}\n${text}`);
     const total = `\n${headed('runs', checked(reports.length, failed, undecided))}\n`;
@@ -63,12 +73,14 @@ export function createReport(
   plugin: ProtocolPlugin,
   trace: Trace,
   record: RunRecord,
-  { link, headline, earlyEnd, story, remarks = [] }: Output,
+  { link, headline, earlyEnd, story, remarks = [], hasSummary }: Output,
 ): Report {
   const { scenario } = trace;
   const { violated, linearizable, undecided, lostWrites, states, limit } = record.verdicts();
   const { now, leaders, committed, ...report } = record.report();
   const off = rulesOff({ plugin, scenario }, LANGUAGE, { violated });
+  const verdicts = { lostWrites, isViolated: violated.length > 0 };
+  const outages = hasSummary === true ? summariseTrace(plugin, trace, verdicts, remarks) : null;
   const document: RunDocument = {
     protocol: shortName(scenario.protocol),
     events: record.world.seq,
@@ -87,11 +99,13 @@ export function createReport(
     ...messageLimitOf(record),
     ...(earlyEnd !== null && { earlyEnd }),
     ...story,
+    ...(outages !== null && { summary: outages }),
     ...(remarks.length > 0 && { remarks: remarks.map(printRemark) }),
     link,
   };
   const preface = off.length === 0 ? '' : `${describeRulesOff(off, LANGUAGE)}\n\n`;
   const told = story === null ? '' : `${preface}${transcriptOf(story, LANGUAGE)}\n`;
+  if (outages !== null) return { document, text: headline && `${told}${outages.markdown}\n`, ...checkedIn(record) };
   const text = headline && told + summary(plugin, trace, document, record, headline) + remarks.map(remarkLine).join('');
   return { document, text, ...checkedIn(record) };
 }

@@ -1,5 +1,6 @@
 /** The JSON documents that commands print. Scripts read them, so a change to a documented field needs an upgrade step. */
 import type { RuleOff } from '#app/narration/rules/rules-off.ts';
+import type { SummaryResult } from '#library/summary-types.ts';
 import type { PlaceResult, PropertyStates, RoundsResult, RunReport, RunResult } from '#library/types.ts';
 import type { Plain, RuleId } from '#model/protocol.ts';
 import type { ExploreResult } from '#hosts/explore/pool.ts';
@@ -25,6 +26,8 @@ export interface RunDocument
   readonly earlyEnd?: string;
   /** The state of each server, with fields named as in the protocol's paper. */
   readonly nodes: RunResult['servers'];
+  /** Present with `--summary`. */
+  readonly summary?: SummaryResult;
   /** These three are present only if the run has them. Only `replay` has `next`. */
   readonly title?: string;
   readonly remarks?: readonly string[];

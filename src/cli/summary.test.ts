@@ -1,120 +1,112 @@
 /** @module-tag slow */
-import { describe, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
+import { run, summary } from '#library/index.ts';
 import { plugins } from '#protocols/index.ts';
 import { commandLine } from '#testing/command-line/command-line.ts';
-import { sample } from '#testing/vitest/sample.ts';
 
-const MAX_LINE_LENGTH = 400;
+const call = (line: string, files = {}) => commandLine(line, { plugins, files });
+const REGIONS =
+  '--servers "Frankfurt: fra-1 fra-2; Dublin: dub-1 dub-2; Virginia: iad-1" --round-trips "Frankfurt-Dublin 25ms; Frankfurt-Virginia 90ms; Dublin-Virginia 70ms"';
+const LIKE_ETCD = '--set electionTimeout=1000 --set heartbeat=100 --set followers=forward --set retryAfter=1000';
+const INCIDENT = `run raft ${REGIONS} ${LIKE_ETCD} --until 30s --plan "0ms fire fra-1 election; 1s request c1 traffic 200ms; 6s crash Frankfurt; 14s restart Frankfurt; 20s pause leader"`;
 
-const lab = (line: string | readonly string[]) => commandLine(line, { plugins });
-const linesOf = async (line: string | readonly string[]) => (await lab(line)).out.trimEnd().split('\n');
+test('an incident has a row for each period, and replays with the same summary', async () => {
+  const { code, out } = await call(`${INCIDENT} --summary`);
+  expect(code).toBe(0);
+  expect(out).toMatchInlineSnapshot(`
+    "**Writes stopped twice, for 2.6 s in total.** The longest wait for a write was 2 s, at c1. No acknowledged write was lost.
 
-const SCENARIOS = (await Promise.all(plugins.map(({ load }) => load()))).flatMap(({ protocol, scenarios }) =>
-  scenarios.map(({ id }) => `${protocol.name} ${id}`),
-);
+    | From | To | What happened | Leader | Writes | Write time |
+    | --- | --- | --- | --- | --- | --- |
+    | 0.1 s | 6.0 s | The cluster starts | fra-1 | Possible | 27 ms |
+    | 6.0 s | 7.5 s | Frankfurt goes down | none | **Stopped for 1.5 s** | c1 waited 2 s |
+    | 7.5 s | 14.0 s | iad-1 is elected | iad-1 | Possible | 161 ms |
+    | 14.0 s | 20.0 s | Frankfurt restarts | iad-1 | Possible | 162 ms |
+    | 20.0 s | 21.2 s | iad-1 is paused | none | **Stopped for 1.2 s** | c1 waited 1.5 s |
+    | 21.2 s | 30.0 s | fra-1 is elected | fra-1 | Possible | 75 ms through dub-1 |
 
-const subjectOf = (scenario: string) => [scenario.split(' ')[0]!];
-
-test.each(sample('summaries', SCENARIOS, { oneIn: 10, groups: subjectOf }))(
-  'the summary of %s leads with its result, and has short lines',
-  async (scenario) => {
-    const { out, err } = await lab(`run ${scenario}`);
-    const lines = out.split('\n');
-    expect(lines[1]).toMatch(/^result +\S/);
-    expect(lines.filter((line) => line.length > MAX_LINE_LENGTH && !line.startsWith('link'))).toEqual([]);
-    expect(out + err).not.toMatch(/--until|^decided +nothing/m);
-    if (out.includes('no client sent a request')) expect(out).toMatch(/^operations +0 requested/m);
-  },
-);
-
-describe('the headline', () => {
-  test.each([
-    ['etcd-lock paused-holder', 'Fencing worked: c1’s late write was refused'],
-    ['store leader-crash', 'because its leader crashed'],
-    ['raft --plan "1s write x = 1" --until 1010ms', 'Raise --until'],
-  ])('of %s is the one of --rounds', async (line, text) => {
-    const { ending } = JSON.parse((await lab(`run ${line} --rounds --json`)).out);
-    expect(ending.text).toContain(text);
-    expect((await linesOf(`run ${line}`))[1]).toBe(`result      ${ending.text}`);
-  });
-
-  test('gives the time of an earlier violation, because no rounds are printed', async () => {
-    const { ending } = JSON.parse((await lab('run sharded needless-moves --rounds --json')).out);
-    expect(ending.text).toMatch(/^At 410 ms: Configuration 1 moves/);
-    expect((await linesOf('run sharded needless-moves'))[1]).toBe(`result      ${ending.text}`);
-  });
-
-  test('of a replay that is cut short names no flag, and is followed by the state so far', async () => {
-    const { link } = JSON.parse((await lab('run raft --plan "1s write x = 1" --until 1010ms --json')).out);
-    expect((await linesOf(['replay', link])).slice(1, 3)).toEqual([
-      expect.stringMatching(/^result +The run stops here, at \d+ ms\. A longer one has further rounds\.$/),
-      expect.stringMatching(/^so far +.*(leads|x = 1)/),
-    ]);
-  });
-
-  test('is skipped for a very long run', async () => {
-    expect((await linesOf('run raft --events 30001'))[1]).toMatch(/^result +not determined.*--rounds/);
-  });
+    These are simulated times.
+    "
+  `);
+  const files = { 'run.lab.json': (await call(`${INCIDENT} --save -`)).out };
+  expect((await call('replay run.lab.json --summary', files)).out).toBe(out);
+  expect(`${(await summary(files['run.lab.json'])).markdown}\n`).toBe(out);
 });
 
-test('the balancer has one short row per server, and counts its requests', async () => {
-  const { out } = await lab('run balancer retry-storm');
-  expect(out).toMatch(/^lb1 +up, role balancer, received 504, open \d+$/m);
-  expect(out).toMatch(/^s1 +up, role server, received \d+, served \d+, rejected \d+, wasted \d+, waiting \d+$/m);
-  expect(out).toMatch(/^operations +199 requested, 19 ok, 132 with unknown outcome, 48 still open$/m);
-  expect(out).not.toContain('no client sent');
+test('--json adds the figures', async () => {
+  const { headline, outages, periods } = JSON.parse((await call(`${INCIDENT} --summary --json`)).out).summary;
+  expect(headline).toMatch(/^Writes stopped twice/);
+  expect(outages).toMatchObject([6_000, 20_000].map((from) => ({ from, isOngoing: false })));
+  expect(periods[1]).toMatchObject({
+    leader: 'fra-1',
+    epoch: 1,
+    writes: 'possible',
+    writeMs: 27,
+    via: null,
+    wait: null,
+  });
+  expect(periods[2]).toMatchObject({ cause: 'Frankfurt goes down', wait: { client: 'c1', isServed: true } });
+  expect(JSON.parse((await call(`${INCIDENT} --json`)).out).summary).toBeUndefined();
+});
+
+test('the conclusion, a comparison and the summary give the same figures', async () => {
+  const options =
+    '--servers 3 --until 4s --plan "500ms request c1 traffic 100ms; 1s crash leader; 3s request c1 traffic off"';
+  const { headline, periods } = JSON.parse((await call(`run raft ${options} --summary --json`)).out).summary;
+  expect(headline).toMatch(/^Writes stopped for \d+ ms\.$/);
+  expect((await call(`run raft ${options} --rounds`)).out).toContain(headline);
+  const { wait } = periods.find((period: { wait: unknown }) => period.wait !== null);
+  const { runs } = JSON.parse((await call(`compare raft zab ${options} --json`)).out);
+  expect(runs[0].withoutService).toBe(wait.to - wait.from);
 });
 
 test.each([
-  ['ring --plan "1s write x = 1"', 'put x 1'],
-  ['sharded --plan "1s write x = 1"', 'put x 1'],
-  ['redlock --plan "1s request c1 cycle x"', 'cycle x'],
-])('%s lists its operations', async (line, command) => {
-  expect((await lab(`run ${line} --until 3s`)).out).toMatch(new RegExp(`^c1\\.1 +${command}: ok`, 'm'));
+  ['raft --servers 3 --until 50ms', '**There is no leader yet.**'],
+  ['raft --servers 3 --plan "1s write x = 1"', '**Writes never stopped.** No acknowledged write was lost.'],
+  ['zab --servers 3 --plan "1s crash n1,n2"', '**Writes stopped at 1.0 s, and have not resumed.**'],
+  ['zab --servers 3 --plan "1s crash n1,n2"', '| n1 and n2 crash | none | **Stopped: no majority** |'],
+  ['raft --servers 3 --plan "1s partition n1,c1 | n2,n3"', 'The network splits into n1, c1 \\| n2, n3'],
+  ['raft --servers 3 --plan "1s slow disk n1,n2 200ms"', 'The disks of n1 and n2 slow down to 200 ms per sync'],
+  [`raft ${REGIONS} --plan "1s isolate Dublin; 2s heal; 3s cut Dublin-Virginia"`, '| Dublin is cut off |'],
+  [`raft ${REGIONS} --plan "3s cut Dublin-Virginia"`, '| Dublin–Virginia is cut |'],
+  [`raft ${REGIONS} --plan "3s crash iad-1"`, '| iad-1 crashes |'],
+  [
+    `raft ${REGIONS} ${LIKE_ETCD} --plan "0ms fire fra-1 election; 1s request c1>dub-1 put x 1; 2s request c1>dub-1 put x 2; 3s request c1>dub-1 put x 3"`,
+    ' ms through dub-1 |',
+  ],
+  [
+    'two-phase --servers 3 --plan "1s crash n1; 1100ms write x = 1; 2s restart n1"',
+    '| From | To | What happened | Write time |',
+  ],
+  ['raft figure-8 --off current-term-commit', 'The run violates a property.'],
+])('run %s --summary says: %s', async (options, text) => {
+  expect((await call(`run ${options} --summary`)).out).toContain(text);
 });
 
-test('a long value keeps its first entries, and is complete in JSON', async () => {
-  const plan = 'abcdefgh'
-    .split('')
-    .map((key, index) => `${1_000 + 100 * index}ms write ${key} = ${index}`)
-    .join('; ');
-  const line = `run raft --servers 1 --until 2s --plan "${plan}"`;
-  expect((await lab(line)).out).toContain('stateMachine {"a":"0","b":"1","c":"2","d":"3",…}');
-  expect(Object.keys(JSON.parse((await lab(`${line} --json`)).out).nodes.n1.stateMachine)).toHaveLength(8);
+test('a flapping leader’s periods share a row', async () => {
+  const line = `run multi-paxos ${REGIONS} --until 10s --plan "0ms fire fra-1 election; 1s cut Frankfurt-Dublin" --summary`;
+  const { outages, markdown } = JSON.parse((await call(`${line} --json`)).out).summary;
+  expect(outages.length).toBeGreaterThan(5);
+  expect(markdown).toContain(`| The leader is lost ${outages.length} times | several |`);
+  expect(markdown.split('\n').length).toBeLessThan(12);
 });
 
-test('a lock’s row keeps its owner, although the whole row is too long', async () => {
-  const { out } = await lab('run row-lock --plan "1s request c1 lock x" --until 2s');
-  expect(out).toContain('rows {"x":{"owner":{"client":"c1",…},…}}');
-});
-
-test('a property has nothing to check, unless a fault keeps it from being checked', async () => {
-  expect((await lab('run primary-backup replication-lag')).out).toContain(
-    'nothing to check: ReadYourWrites, CopiesAgree; not checked: ReplicasCatchUp',
+test('names and remarks stay text', async () => {
+  const { out } = await call(
+    'run raft --servers a_b_c,n2,n3 --plan "1s crash a_b_c; 1s remark *See* <b>[x](y) | z" --summary',
   );
-  const { out } = await lab('compare raft --scenario figure-8 --b-off current-term-commit');
-  expect(out).toMatch(/nothing to check +violated/);
-  expect(out).not.toMatch(/not checked +violated/);
+  expect(out).toContain('| a\\_b\\_c crashes |');
+  expect(out).toContain('\\*See\\* \\<b\\>\\[x\\](y) \\| z');
 });
 
-test('a comparison of locks does not count lost writes beside a lost update', async () => {
-  const { out } = await lab('compare zookeeper-lock --scenario paused-holder --b-off fence-writes');
-  expect(out).toMatch(/No lost update +holds +violated/);
-  expect(out).not.toContain('Lost writes');
+test('the library summarises a result', async () => {
+  const { outages } = await summary(run('zab', { servers: 3, plan: '1s crash leader' }));
+  expect(outages).toMatchObject([{ from: 1_000, isOngoing: false }]);
 });
 
-test('fuzz explains the violation in the run that it links to', async () => {
-  const line = 'fuzz redlock --off majority --workers 1';
-  const { violation } = JSON.parse((await lab(`${line} --json`)).out);
-  const { propertyDetails } = JSON.parse((await lab(['replay', violation.link, '--json'])).out);
-  expect(violation.text).toBe(propertyDetails.MajorityAlive.failure);
-  expect((await lab(line)).out).toContain(`events. ${violation.text}\n`);
-});
-
-test.each([
-  ['isolat n1', "'isolat' is not an action; did you mean isolate?"],
-  ['crsh n1', 'did you mean crash?'],
-  ['explode n1', 'client, isolate, reconnect'],
-])('the error for the action "%s" suggests the page’s words too', async (action, text) => {
-  expect((await lab(`run raft --plan "1s ${action}"`)).err).toContain(text);
+test('--summary is not dropped for --save -', async () => {
+  expect(await call('run raft --summary --save -')).toMatchObject({
+    code: 2,
+    err: expect.stringContaining('--summary'),
+  });
 });

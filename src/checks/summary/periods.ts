@@ -43,6 +43,8 @@ export interface RunPeriods {
   readonly outages: readonly Outage[];
   /** The waits in which a client retried, which met an outage, or which a repair ended. */
   readonly notableWaits: readonly Wait[];
+  /** The number of acknowledged writes. */
+  readonly writes: number;
 }
 
 export function isOutage({ writes }: Pick<Period, 'writes'>): boolean {
@@ -155,5 +157,6 @@ function withWaits(stretches: readonly Stretch[], waits: readonly Wait[]): RunPe
       wait: longest.get(stretch) ?? null,
     };
   });
-  return { periods, outages: outagesIn(stretches), notableWaits };
+  const writes = waits.filter(({ end }) => end === 'written').length;
+  return { periods, outages: outagesIn(stretches), notableWaits, writes };
 }

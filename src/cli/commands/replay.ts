@@ -25,7 +25,7 @@ import { linkInWebPage } from '#app/share/web-page.ts';
 import { checkOutputs } from '#cli/outputs.ts';
 import { checkPageFlags, PAGE_FLAGS } from '#cli/web-page-flags.ts';
 import { warnOfLabBug, warnOfTimeouts, warnOfUnworkableSettings } from '#cli/diagnosis.ts';
-import { ROUNDS_FLAG } from '#cli/run-flags.ts';
+import { ROUNDS_FLAG, SUMMARY_FLAG } from '#cli/run-flags.ts';
 
 export const replay = defineCommand({
   name: 'replay',
@@ -34,6 +34,7 @@ export const replay = defineCommand({
   flags: {
     ...PAGE_FLAGS,
     rounds: ROUNDS_FLAG,
+    summary: SUMMARY_FLAG,
     json: { about: 'prints the same JSON document as run' },
   },
   async run({ flags, positionals }, context) {
@@ -92,7 +93,7 @@ interface Replay {
 /** `givenLink` may have a question, whose answer ends the rounds. `label` begins an error's message. */
 async function replayOne(
   context: Context,
-  flags: { readonly rounds?: boolean | undefined; readonly json?: boolean | undefined },
+  flags: { readonly [flag in 'rounds' | 'summary' | 'json']?: boolean | undefined },
   { plugin, shared, remarks }: SavedRun,
   givenLink: string | undefined,
   label: string,
@@ -115,6 +116,13 @@ async function replayOne(
   const told = flags.rounds === true ? await explainRun(plugin, trace, LANGUAGE) : null;
   const story = told && (await withResult(told, plugin, trace, givenLink));
   const headline = flags.json === true ? null : await findHeadline(plugin, trace, record.world.now, story);
-  const report = createReport(plugin, trace, record, { link, headline, story, earlyEnd: null, remarks });
+  const report = createReport(plugin, trace, record, {
+    link,
+    headline,
+    story,
+    earlyEnd: null,
+    remarks,
+    hasSummary: flags.summary,
+  });
   return { report: { ...report, hasFailed: report.hasFailed || loadError !== null }, shared: same };
 }
