@@ -1,5 +1,6 @@
 /** Which servers the user sees at one moment. The stage, the menus and the sentences all count from this. */
 import type { NodeId } from './protocol.ts';
+import type { Sites } from './sites.ts';
 
 type Nodes = readonly NodeId[];
 
@@ -10,6 +11,8 @@ export interface Roster {
   readonly spares: Nodes;
   /** The spares that are not drawn. */
   readonly offstage: Nodes;
+  /** Where all nodes are, if the cluster has sites. */
+  readonly sites?: Sites;
 }
 
 /** The nodes of a group that a sentence names or counts. Spares are left out, unless the group has no member. */

@@ -42,6 +42,8 @@ export interface NodeSummary {
   readonly role?: string;
   /** The tag at the bottom of a server, such as "voted yes". The default is its epoch, such as "term 2". */
   readonly detail?: string;
+  /** The detail names the server's rack, which a stage with sites shows as a box instead. */
+  readonly isDetailRack?: true;
   /** If there is not enough room, the first ones are left out. */
   readonly values: readonly ShownValue[];
   /** A line under the values, such as "waiting to retry". */

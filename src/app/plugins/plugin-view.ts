@@ -7,6 +7,7 @@ import type { Panel } from '#model/panels/panels.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { FIXED_LANGUAGE, type Language } from '#model/language.ts';
 import type { NodeId } from '#model/protocol.ts';
+import { sitesIn } from '#model/sites.ts';
 import type { Roster } from '#model/roster.ts';
 import type { Scenario } from '#model/trace.ts';
 import type { Cluster, MessageView, Topics, View } from '#model/view.ts';
@@ -99,13 +100,9 @@ export function serversOnStage(run: CheckedRun, world: World): Cluster['servers'
 }
 
 export function rosterOf({ plugin, scenario }: Pick<CheckedRun, 'plugin' | 'scenario'>, world: World): Roster {
-  return (
-    plugin.views[FIXED_LANGUAGE].roster?.(scenario, world) ?? {
-      members: serversIn(world, scenario),
-      spares: [],
-      offstage: [],
-    }
-  );
+  const roster = plugin.views[FIXED_LANGUAGE].roster?.(scenario, world);
+  const sites = sitesIn(world.network);
+  return { ...(roster ?? { members: serversIn(world, scenario), spares: [], offstage: [] }), ...(sites && { sites }) };
 }
 
 /** The node's term, if the message is from an earlier one. It applies only to terms that are won in elections. */

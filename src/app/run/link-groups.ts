@@ -1,8 +1,9 @@
-/** Groups links by the server that they have in common, so that one row or phrase can name them. */
+/** Groups links by the server or the sites that they have in common, so that one row or phrase can name them. */
 import { addTo } from '#base/maps.ts';
 import type { LinkId } from '#model/ids.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { mentionedAmong, type Roster } from '#model/roster.ts';
+import { linksBetweenSites, membersOfSites, pairsOfSites, type Sites } from '#model/sites.ts';
 import { endsOf, linkId } from '#model/world.ts';
 
 type Direction = 'both' | 'out' | 'in';
@@ -13,6 +14,7 @@ export type LinkGroup = { readonly links: readonly LinkId[] } &
     | { readonly kind: 'servers' }
     /** All links between one server and the others. Two such groups share the links between their servers. */
     | { readonly kind: 'server'; readonly node: NodeId }
+    /** For all links between two sites, `node` and the one peer are the names of the sites. */
     | {
         readonly kind: 'peers';
         readonly node: NodeId;
@@ -21,8 +23,27 @@ export type LinkGroup = { readonly links: readonly LinkId[] } &
       }
   );
 
-/** Every link is in at least one group. */
+/** Every link is in at least one group. Sites are named unless naming nodes takes fewer groups. */
 export function groupLinks(roster: Roster, links: readonly LinkId[]): readonly LinkGroup[] {
+  const ofNodes = groupByNode(roster, links);
+  if (roster.sites === undefined) return ofNodes;
+  const ofSites = groupBySite(roster.sites, links);
+  const rest = links.filter((link) => !ofSites.some((group) => group.links.includes(link)));
+  const mixed = [...ofSites, ...groupByNode(roster, rest)];
+  return mixed.length <= ofNodes.length ? mixed : ofNodes;
+}
+
+/** One group for each pair of sites of which all links in one or both directions are given. */
+export function groupBySite(sites: Sites, links: readonly LinkId[]): readonly LinkGroup[] {
+  return pairsOfSites([...membersOfSites(sites).keys()]).flatMap(([node, peer]) => {
+    const directions = [linksBetweenSites(sites, node, peer), linksBetweenSites(sites, peer, node)];
+    const given = directions.filter((ids) => ids.every((id) => links.includes(id)));
+    const direction = given.length === 2 ? 'both' : given[0] === directions[0] ? 'out' : 'in';
+    return given.length === 0 ? [] : { kind: 'peers', node, peers: [peer], direction, links: given.flat() };
+  });
+}
+
+function groupByNode(roster: Roster, links: readonly LinkId[]): readonly LinkGroup[] {
   const groups = groupByServer(roster, links);
   const grouped = new Set(groups.flatMap((group) => group.links));
   const rest = new Set(links.filter((link) => !grouped.has(link)));

@@ -19,3 +19,12 @@ test('the rows of each side are together, with a tear between the sides', () => 
 test('a partial or one-way cut neither moves a row nor draws a tear', () => {
   expect([shown(), shown('n1>n2', 'n2>n1'), shown('n2>n1', 'n2>n3')]).toEqual(['n1 n2 n3', 'n1 n2 n3', 'n1 n2 n3']);
 });
+
+test('rows are grouped by site, and a site that a tear divides has a heading on each side', () => {
+  const sites = { of: { n1: 'A', n2: 'B', n3: 'A' }, roundTrips: { 'A>B': 10 } };
+  const headed = (...cut: readonly LinkId[]) =>
+    bySide(ROWS, Object.fromEntries(cut.map((link) => [link, CUT])), sites).map(({ row, site }) => [site, row.node]);
+  expect(headed().flat().filter(Boolean)).toEqual(['A', 'n1', 'n3', 'B', 'n2']);
+  const torn = headed('n1>n3', 'n3>n1', 'n2>n3', 'n3>n2');
+  expect(torn.flat().filter(Boolean)).toEqual(['A', 'n1', 'B', 'n2', 'A', 'n3']);
+});

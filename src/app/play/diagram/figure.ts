@@ -4,7 +4,7 @@ import type { Size } from '#base/geometry.ts';
 import { paragraph, stack, type Block } from './drawing/blocks.ts';
 import { drawCaption, footnoteOf } from './drawing/caption.ts';
 import { FAINT, INK, LIGHT_COLOURS, PAPER, WARN } from './drawing/colours.ts';
-import { drawNames, widthOfNames } from './drawing/draw-lanes.ts';
+import { drawNames, widthOfNames } from './drawing/draw-names.ts';
 import { drawRow } from './drawing/draw-row.ts';
 import { Pen } from './drawing/pen.ts';
 import { svgNode, toMarkup, translate, type SvgNode } from './drawing/svg.ts';

@@ -1,6 +1,6 @@
 /** The message diagram as one scrolling row, for the drawer. Only the columns in view are placed and drawn. */
 import { countWhile } from '#base/binary-search.ts';
-import { drawNames, widthOfNames } from './drawing/draw-lanes.ts';
+import { drawNames, roomForSites, widthOfNames } from './drawing/draw-names.ts';
 import { drawRow } from './drawing/draw-row.ts';
 import { Pen } from './drawing/pen.ts';
 import type { SvgNode } from './drawing/svg.ts';
@@ -44,7 +44,7 @@ export function measureStrip(layout: Layout, form: 'strip' | 'vertical', room: n
     end: grid.length + OVERHANG_PX,
     headSize: headSizeOfStrip(style),
     names: drawNames(pen, grid, pen.isVertical ? 13 : 24),
-    namesSize: pen.isVertical ? 26 : 24 + widthOfNames(grid.lanes),
+    namesSize: pen.isVertical ? 26 + roomForSites(grid.lanes, true) : 24 + widthOfNames(grid.lanes),
   };
 }
 

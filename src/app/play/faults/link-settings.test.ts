@@ -10,7 +10,8 @@ import { DEFAULT_NETWORK } from '#model/trace.ts';
 import type { World } from '#model/world.ts';
 import redlock from '#protocols/redlock/index.ts';
 import plugin from '#protocols/two-phase/index.ts';
-import { linkRowsOf, linksOfServer, slowLatencyOf, toggleSpeed } from './link-settings.ts';
+import { linkRowsOf } from './link-rows.ts';
+import { linksOfServer, slowLatencyOf, toggleSpeed } from './link-settings.ts';
 
 const network = { ...DEFAULT_NETWORK, latency: [10, 20] as const };
 const scenario = { ...openingScenario(plugin).scenario, servers: ['n1', 'n2', 'n3', 'n4'], network };

@@ -3,8 +3,10 @@
  * from a branch's moments, and adding a moment takes constant time however long the run is.
  */
 import { clientsOf, isAttached, type Branch } from '#app/run/branch.ts';
+import { bySide } from '#app/run/sides.ts';
 import { clusterOf } from '#app/plugins/plugin-view.ts';
 import type { Focus } from '#model/focus.ts';
+import { sitesIn } from '#model/sites.ts';
 import type { CommandLanguage } from '#model/spec.ts';
 import type { Millis, NodeId, OpId, Outcome, Plain } from '#model/protocol.ts';
 import type { Tone } from '#model/panels/panels.ts';
@@ -34,6 +36,8 @@ export interface Lane {
   readonly id: NodeId;
   readonly label: string;
   readonly client: boolean;
+  /** Clients have none, because they can move. */
+  readonly site?: string | undefined;
   readonly segments: Segment[];
 }
 
@@ -106,10 +110,17 @@ export interface Tracks {
 export function emptyTracks(branch: Branch, view: View, focus: Focus | null = null): Tracks {
   const [{ servers }, clients] = [clusterOf(branch), clientsOf(branch)];
   const { nodes } = branch.moments[0]!.world;
-  const lanes = (focus?.nodes ?? [...servers, ...clients]).map((id): Lane => ({
+  const sites = sitesIn(branch.moments.at(-1)!.world.network);
+  const bySite = bySide(
+    servers.map((node) => ({ node })),
+    {},
+    sites,
+  ).map(({ row }) => row.node);
+  const lanes = (focus?.nodes ?? [...bySite, ...clients]).map((id): Lane => ({
     id,
     label: (nodes[id] && view.node(nodes[id], id).label) ?? id,
     client: clients.includes(id),
+    site: clients.includes(id) ? undefined : sites?.of[id],
     segments: [],
   }));
   return {

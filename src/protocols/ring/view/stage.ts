@@ -1,6 +1,6 @@
 /** The leaderless store on the stage: each server's colour, status and counter, and the words on messages. */
 import { keyCount, toObject, valueAt } from '#base/key-table.ts';
-import type { Label, ShownValue } from '#model/stage-view.ts';
+import type { Label, NodeSummary, ShownValue } from '#model/stage-view.ts';
 import type { Language } from '#model/language.ts';
 import { seatColour } from '#model/panels/server-ring.ts';
 import type { Clock } from '#model/world.ts';
@@ -30,10 +30,10 @@ export const ringStageView = defineStageView<State, Message, Durable, RingObserv
       const status = statusOf(contents(record)?.ring ?? {}, id);
       const open = Object.values(state?.requests ?? {}).find(({ answered }) => !answered);
       // A small server's tag is needed for its role.
-      const detail = state === null || status !== 'normal' ? '' : detailOf(state, record.clock, language);
+      const tag = state === null || status !== 'normal' ? {} : tagOf(state, record.clock, language);
       return {
         role: strings.roles[status],
-        ...(detail !== '' && { detail }),
+        ...tag,
         values: copiesOn(contents(record), versions, language),
         colour: status === 'gone' ? null : seatColour(servers.indexOf(id)),
         isInCharge: status === 'joining',
@@ -57,13 +57,18 @@ export const ringStageView = defineStageView<State, Message, Durable, RingObserv
 });
 
 /** The tag on a server, for the settings and faults that its place on the ring does not show. */
-function detailOf({ env, disk }: ServerState, { rate, at, reading }: Clock, language: Language): string {
+function tagOf(
+  { env, disk }: ServerState,
+  { rate, at, reading }: Clock,
+  language: Language,
+): Pick<NodeSummary, 'detail' | 'isDetailRack'> {
   const strings = ringStageViewStrings[language];
-  if (!ruleOn(env, 'newer-ring')) return strings.ringVersion(versionOf(disk.ring));
+  if (!ruleOn(env, 'newer-ring')) return { detail: strings.ringVersion(versionOf(disk.ring)) };
   const offsetMs = Math.round(reading - at);
-  if (rate === 1 && offsetMs !== 0) return strings.clock(offsetMs > 0 ? '+' : '−', Math.abs(offsetMs) / 1_000);
+  if (rate === 1 && offsetMs !== 0)
+    return { detail: strings.clock(offsetMs > 0 ? '+' : '−', Math.abs(offsetMs) / 1_000) };
   const rack = racksIn(env).get(env.self);
-  return rack === undefined ? '' : strings.rack(rack);
+  return rack === undefined ? {} : { detail: strings.rack(rack), isDetailRack: true };
 }
 
 /** `home` is the server for which the copy is kept, if it is a hint. */

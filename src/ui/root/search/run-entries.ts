@@ -1,6 +1,7 @@
 /** The entries that depend on what is on screen. They are rebuilt each time the search opens. */
 import { activeLab } from '#app/play/compare/comparison-status.ts';
 import { nodeFaults } from '#app/play/faults/faults.ts';
+import { faultsOfSites, sitesOn } from '#app/play/faults/site-faults.ts';
 import type { TypedLine } from '#app/play/faults/typed-line.ts';
 import { requestIn } from '#app/play/requests/from-line.ts';
 import { sendTyped } from '#app/play/requests/send.ts';
@@ -77,17 +78,21 @@ function dialogToolEntries(language: Language): readonly Entry[] {
 }
 
 /**
- * The faults of each node. They have a low weight, because “crash” is more often a topic than a command. Typing a
+ * The faults of each site and node. They have a low weight, because “crash” is more often a topic than a command. Typing a
  * node's name finds them.
  */
 function faultEntries(state: LabState): readonly Entry[] {
   const { branch, language } = state;
-  return [...serversOnStage(branch, momentOf(state).world), ...clientsOf(branch)].flatMap((node) =>
-    nodeFaults(state, node)
+  const nodes = [...serversOnStage(branch, momentOf(state).world), ...clientsOf(branch)];
+  return [
+    ...sitesOn(state).map((site) => [site, faultsOfSites(state, [site])] as const),
+    ...nodes.map((node) => [node, nodeFaults(state, node)] as const),
+  ].flatMap(([node, faults]) =>
+    faults
       .filter(({ refused }) => refused === null)
       .map((fault, index) => ({
         ...createEntry(language, 'command', `${node} ${fault.id}`, {
-          title: withLabel(node, faultLabel(faultStrings[language], fault)),
+          title: fault.text?.label ?? withLabel(node, faultLabel(faultStrings[language], fault)),
           weight: 0.75,
           opens: (lab) => perform(lab, fault),
         }),

@@ -1,11 +1,11 @@
-/** Crash and Partition arm the stage: the next click on a server crashes or isolates it. */
+/** Crash and Partition arm the stage: the next click on a server or a site crashes or isolates it. */
 import { useEffect } from 'react';
 import { useStore } from 'zustand';
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import { nodeFaults } from '#app/play/faults/faults.ts';
 import type { Lab } from '#app/lab.ts';
 import { useLab } from '#ui/shared/use-lab.ts';
 import { perform } from './perform.ts';
+import { faultsOf } from './target.ts';
 
 export type Armed = 'crash' | 'partition' | null;
 
@@ -38,7 +38,7 @@ export function useArmedSelection(): void {
       const { selection } = state;
       if (state.markId !== before.markId || state.branch.runId !== before.branch.runId) return disarm();
       if (selection === before.selection || selection?.type !== 'node') return;
-      const fault = nodeFaults(state, selection.node).find(({ id }) => FAULTS[armed].some((other) => other === id));
+      const fault = faultsOf(state, selection).find(({ id }) => FAULTS[armed].some((other) => other === id));
       disarm();
       if (fault === undefined) return;
       lab.select(null);

@@ -5,6 +5,7 @@ import { linksOfServer } from '#app/play/faults/link-settings.ts';
 import { clientsIn } from '#model/clients.ts';
 import type { LinkId } from '#model/ids.ts';
 import type { NodeId } from '#model/protocol.ts';
+import { sitesIn } from '#model/sites.ts';
 import { linkId } from '#model/world.ts';
 import { useNow } from '#ui/run/now.ts';
 import { bothDirections } from '#ui/run/stage/links/groups.ts';
@@ -34,8 +35,23 @@ export function LinkMenu(props: Props) {
 }
 
 function ServerItems(props: Props) {
-  return useServers().map(({ id, note }) => (
-    <Menu.SubmenuRoot key={id}>
+  const sites = sitesIn(useNow().world.network);
+  return Array.from(
+    Map.groupBy(useServers(), ({ id }) => sites?.of[id] ?? ''),
+    ([site, servers]) => (
+      <Menu.Group key={site}>
+        {site !== '' && <Menu.GroupLabel className={styles.site}>{site}</Menu.GroupLabel>}
+        {servers.map(({ id, note }) => (
+          <ServerItem key={id} {...{ id, note, ...props }} />
+        ))}
+      </Menu.Group>
+    ),
+  );
+}
+
+function ServerItem({ id, note, ...props }: Props & { readonly id: NodeId; readonly note: string }) {
+  return (
+    <Menu.SubmenuRoot>
       <Menu.SubmenuTrigger className={`${controls.item} ${styles.server}`}>
         {id} <span className={controls.soft}>{note}</span>
         <ChevronRight size={14} aria-hidden />
@@ -44,7 +60,7 @@ function ServerItems(props: Props) {
         <LinkItems node={id} {...props} />
       </MenuPopup>
     </Menu.SubmenuRoot>
-  ));
+  );
 }
 
 function LinkItems({ node, onChoose }: Props & { readonly node: NodeId }) {

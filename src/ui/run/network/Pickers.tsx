@@ -39,16 +39,17 @@ interface Format<T> {
   readonly error: string;
 }
 
-export function LatencyPicker(props: Props<Latency>) {
+/** `normal` replaces the latency with which the run began, for links that cover a distance. */
+export function LatencyPicker({ normal, ...props }: Props<Latency> & { readonly normal?: Latency }) {
   const { presets, fields, wrongLatency } = useStrings(networkStrings);
   const { conditions } = useStrings(stageStrings);
   const network = useLabState(({ branch }) => branch.moments[0]!.world.network);
   const slow = slowLatencyOf(network);
   const format: Format<Latency> = {
     presets: [
-      { name: presets.normal, value: network.latency },
+      { name: presets.normal, value: normal ?? network.latency },
       { name: presets.slow, value: slow },
-      { name: presets.uneven, value: [network.latency[0], slow[1]] },
+      { name: presets.uneven, value: [(normal ?? network.latency)[0], slow[1]] },
     ],
     print: (latency) => conditions.slow(...latency),
     fields: [fields.min, fields.max],

@@ -2,6 +2,7 @@
 import { rosterOf } from '#app/plugins/plugin-view.ts';
 import type { Panel } from '#model/panels/panels.ts';
 import { serversIn } from '#model/servers.ts';
+import { sitesIn } from '#model/sites.ts';
 import { useNow } from '#ui/run/now.ts';
 import { lazyPart, LazyPart } from '#ui/shared/loading/lazy.tsx';
 import { useLabState, useStrings, useView } from '#ui/shared/use-lab.ts';
@@ -42,17 +43,20 @@ function Servers({ tables }: { readonly tables: readonly Panel[] }) {
   const { branch, world } = useNow();
   const { offstage } = rosterOf(branch, world);
   const servers = serversIn(world, branch.scenario).filter((id) => !offstage.includes(id));
+  const groups = Map.groupBy(servers, (id) => sitesIn(world.network)?.of[id] ?? strings.servers);
   return (
     <>
-      <Group title={strings.servers}>
-        <Pairs>
-          {servers.map((node) => (
-            <Pair key={node} name={node}>
-              <NodeInWords node={node} tables={tables} />
-            </Pair>
-          ))}
-        </Pairs>
-      </Group>
+      {Array.from(groups, ([title, nodes]) => (
+        <Group key={title} title={title}>
+          <Pairs>
+            {nodes.map((node) => (
+              <Pair key={node} name={node}>
+                <NodeInWords node={node} tables={tables} />
+              </Pair>
+            ))}
+          </Pairs>
+        </Group>
+      ))}
       <RawState>
         <Changes />
       </RawState>

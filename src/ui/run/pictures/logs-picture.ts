@@ -2,8 +2,11 @@
 import { marksToExplain } from '#app/play/ask/fate.ts';
 import { hasQuestions, loadInquire } from '#app/play/ask/load-inquiry.ts';
 import { panelsOf } from '#app/plugins/plugin-view.ts';
-import type { LabState } from '#app/state.ts';
+import { bySide } from '#app/run/sides.ts';
+import { momentOf, type LabState } from '#app/state.ts';
 import type { LogPanel } from '#model/panels/panels.ts';
+import { sitesIn } from '#model/sites.ts';
+import { rowLabel } from '#ui/run/panels/kinds/parts/row-names.ts';
 import { labelColumn } from '#ui/run/panels/logs/labels.ts';
 import { epochWordOf, findOnlyLogs } from '#ui/run/panels/logs/log-table.ts';
 import { panelStrings } from '#ui/run/panels/strings/en.ts';
@@ -17,7 +20,8 @@ import { pictureStrings } from './strings/en.ts';
 import { element } from './svg.ts';
 
 const ROW_PX = 28;
-const NAME_WIDTH_PX = 44;
+/** The least and the greatest width of the servers' names, and of their sites' names. */
+const NAME_WIDTH_PX = { least: 44, most: 130 } as const;
 const MAX_CELL_WIDTH_PX = 110;
 const FONT_SIZE_PX = 13;
 /** The edge of a further sheet shows beside a pile. */
@@ -70,6 +74,24 @@ function drawEntries({ mark, epoch, oldestEpoch }: LogBox, box: Box, palette: Pa
   return [element('rect', { ...half, fill: palette(epochInk(oldestEpoch)), 'fill-opacity': 0.3 }), ...pile];
 }
 
+/** Fits a column of names. It has no width if they are all empty. */
+function fitNames(names: readonly string[]): { readonly texts: readonly string[]; readonly width: number } {
+  const texts = names.map((name) => cutToWidth(name, FONT_SIZE_PX, NAME_WIDTH_PX.most));
+  const widest = Math.max(0, ...texts.map((text) => textWidth(text, FONT_SIZE_PX)));
+  return { texts, width: widest === 0 ? 0 : Math.max(NAME_WIDTH_PX.least, Math.ceil(widest) + 8) };
+}
+
+/** The line above the first row of a site. */
+function drawRule(row: number, right: number, palette: Palette): SVGElement {
+  return element('rect', {
+    x: MARGIN,
+    y: row * ROW_PX - 0.5,
+    width: right - MARGIN,
+    height: 1,
+    fill: palette('var(--line)'),
+  });
+}
+
 export async function drawLogs(
   state: LabState,
   isAsking: boolean,
@@ -81,8 +103,11 @@ export async function drawLogs(
   const logs = logsOf(state);
   if (logs === null) return element('g', {});
   const { rows, columns } = foldLogs(logs.rows, inquiry);
-  const cell = Math.min(MAX_CELL_WIDTH_PX, (width - 2 * MARGIN - NAME_WIDTH_PX) / columns.length);
-  const left = (column: number): number => MARGIN + NAME_WIDTH_PX + column * cell;
+  const ordered = bySide(rows, {}, sitesIn(momentOf(state).world.network));
+  const sites = fitNames(ordered.map(({ site }) => site ?? ''));
+  const names = fitNames(ordered.map(({ row }) => rowLabel(serversOf(branch), row.node)));
+  const cell = Math.min(MAX_CELL_WIDTH_PX, (width - 2 * MARGIN - sites.width - names.width) / columns.length);
+  const left = (column: number): number => MARGIN + sites.width + names.width + column * cell;
   const text = (x: number, row: number, content: string, colour: string, anchor = 'middle'): SVGElement =>
     element('text', { x, y: row * ROW_PX + 19, fill: palette(colour), 'text-anchor': anchor }, content);
   const fits = (label: string, span = 1): boolean => textWidth(label, FONT_SIZE_PX) <= span * cell - 8;
@@ -101,8 +126,14 @@ export async function drawLogs(
     element('rect', { width, height: 1, fill: palette('var(--line)') }),
     text(MARGIN, 0, title, 'var(--ink-soft)', 'start'),
     ...headings.map((heading, place) => text(left(place) + cell / 2, 1, heading, 'var(--ink-soft)')),
-    ...rows.flatMap((row, number) => [
-      text(MARGIN, number + 2, row.node, 'var(--ink)', 'start'),
+    ...ordered.flatMap(({ row, site }, number) => [
+      ...(site === undefined
+        ? []
+        : [
+            drawRule(number + 2, left(columns.length), palette),
+            text(MARGIN, number + 2, sites.texts[number]!, 'var(--ink-soft)', 'start'),
+          ]),
+      text(MARGIN + sites.width, number + 2, names.texts[number]!, 'var(--ink)', 'start'),
       ...boxesOf(row, columns, wording).flatMap((box) => draw(box, number + 2)),
     ]),
     ...drawKey(state, inquiry?.doubt === null, palette('var(--ink-soft)')),

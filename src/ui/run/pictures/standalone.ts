@@ -26,7 +26,7 @@ export function standalone(source: Element): readonly SVGElement[] {
   if (source instanceof SVGForeignObjectElement) return messageDots(source);
   const attributes = [...source.attributes].filter(({ name }) => !OF_THE_PAGE.test(name));
   const copy = element(source.localName, Object.fromEntries(attributes.map(({ name, value }) => [name, value])));
-  if (source.matches('[data-key^=node]')) copy.append(element('title', {}, source.ariaLabel ?? ''));
+  if (source.matches('[data-key^=node], [data-key^=site]')) copy.append(element('title', {}, source.ariaLabel ?? ''));
   for (const child of source.childNodes)
     copy.append(...(child instanceof Element ? standalone(child) : [child.textContent ?? '']));
   if (style.opacity !== '1') copy.setAttribute('opacity', style.opacity);

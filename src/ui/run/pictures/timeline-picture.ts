@@ -8,6 +8,7 @@ import { cutToWidth } from '#base/text-width.ts';
 import { matchesOf } from '#ui/run/timeline/filter.ts';
 import { placeFlags, type PlacedFlag } from '#ui/run/timeline/flags/flag-places.ts';
 import { layoutOf, ROW } from '#ui/shared/drawing/layout.ts';
+import { extraRoomForNames } from '#ui/run/timeline/diagram/paint-names.ts';
 import { paint } from '#ui/run/timeline/diagram/paint.ts';
 import { sceneOf } from '#ui/run/timeline/diagram/scene-of.ts';
 import type { Scene } from '#ui/run/timeline/diagram/scene.ts';
@@ -42,7 +43,7 @@ export function drawTimeline(
 ): SVGElement {
   const tracks = tracksOf(state.branch, viewOf(state.plugin, state.language));
   extendTracks(tracks, state.branch, state.length);
-  const layout = layoutOf(width, height, tracks.lanes.length, false);
+  const layout = layoutOf(width, height, tracks.lanes.length, false, extraRoomForNames(tracks.lanes, false));
   const scale = chooseScale(tracks, range, layout.extent - PADDING_PX);
   const viewport = { start: range.from - PADDING_PX / scale, scale, extent: layout.extent };
   const ctx = new Recorder({ width, height });

@@ -57,6 +57,7 @@ export function useScene(setting: Setting, focus: Focus | null): Scene {
         key: keyOf({ type: 'node', node }),
         ring: 'nodes',
       })),
+    ...(setting.stops ?? []),
     ...flights
       .slice(0, MAX_MARKS)
       .filter(({ lost }) => lost === null)

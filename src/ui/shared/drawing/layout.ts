@@ -26,14 +26,15 @@ export const ROW = 22;
 /** With more lanes than a simulated cluster can have, the lanes are packed as tightly as needed to show them all. */
 const MANY_LANES = 14;
 
-export function layoutOf(width: number, height: number, lanes: number, vertical: boolean): Layout {
+/** `extraRoom` is added to the margin in which the lanes' names are written. */
+export function layoutOf(width: number, height: number, lanes: number, vertical: boolean, extraRoom = 0): Layout {
   if (vertical)
     return {
       vertical,
       width,
       height,
-      start: 40,
-      extent: Math.max(1, height - 46),
+      start: 40 + extraRoom,
+      extent: Math.max(1, height - 46 - extraRoom),
       ruler: 60,
       lanes: 66,
       pitch: (width - 70) / lanes,
@@ -46,8 +47,8 @@ export function layoutOf(width: number, height: number, lanes: number, vertical:
     vertical,
     width,
     height,
-    start: 66,
-    extent: Math.max(1, width - 66 - 6),
+    start: 66 + extraRoom,
+    extent: Math.max(1, width - 66 - 6 - extraRoom),
     ruler: 22,
     lanes: 30,
     pitch: Math.max(lanes > MANY_LANES ? 1 : 8, (foot - 30) / lanes),

@@ -1,17 +1,16 @@
 /** Draws the lanes: filled for a leader, outlined for a candidate, tinted when blocked and dotted when down. */
-import type { Grid, Span } from '#app/play/diagram/geometry/grid.ts';
+import type { Span } from '#app/play/diagram/geometry/grid.ts';
 import type { PlacedLane } from '#app/play/diagram/geometry/place-lanes.ts';
 import type { Icon, LaneText, PlacedDecision } from '#app/play/diagram/geometry/place-marks.ts';
 import type { PlacedRow } from '#app/play/diagram/geometry/place-row.ts';
 import { boxBetween, collide, squareAt, type CentredBox, type Point } from '#base/geometry.ts';
 import { barOf, LEAD_PX } from '#app/play/diagram/geometry/style.ts';
-import { FONT_PX, shorten, widthOf } from '#app/play/diagram/geometry/text.ts';
-import { isBar, type Lane } from '#app/play/diagram/layout/lanes.ts';
-import { FAINT, GREY, INK, PAPER, WARN } from './colours.ts';
+import { FONT_PX } from '#app/play/diagram/geometry/text.ts';
+import { isBar } from '#app/play/diagram/layout/lanes.ts';
+import { GREY, INK, PAPER, WARN } from './colours.ts';
 import { stroke, write, type Pen } from './pen.ts';
 import { svgNode, type SvgNode } from './svg.ts';
 
-const LONGEST_NAME_PX = 90;
 const DIAMOND = 'M-7.5 0 0-7.5 7.5 0 0 7.5z';
 const SYMBOLS: Readonly<Record<Icon['kind'], readonly SvgNode[]>> = {
   crash: [
@@ -25,27 +24,6 @@ const SYMBOLS: Readonly<Record<Icon['kind'], readonly SvgNode[]>> = {
   decided: [svgNode('path', { d: DIAMOND, ...stroke(PAPER, 1.5), fill: INK })],
   learned: [svgNode('path', { d: DIAMOND, ...stroke(INK, 1.3), fill: PAPER })],
 };
-
-/** The room that the names need before horizontal lanes. */
-export function widthOfNames(lanes: readonly Lane[]): number {
-  return (
-    Math.ceil(Math.min(LONGEST_NAME_PX, Math.max(20, ...lanes.map(({ name }) => widthOf(name, FONT_PX.node))))) + 12
-  );
-}
-
-/** Writes the nodes' names at the position `x`. */
-export function drawNames(pen: Pen, { lanes, style }: Grid, x: number): SvgNode[] {
-  const room = pen.isVertical ? style.pitch - 2 : LONGEST_NAME_PX;
-  return lanes.flatMap(({ name, y, isClient }) => {
-    const size = widthOf(name, FONT_PX.node) > room ? FONT_PX.small : FONT_PX.node;
-    const font = { size, fill: isClient ? FAINT : INK, weight: 600 };
-    return write(
-      shorten(name, size, room),
-      pen.onScreen({ x, y }),
-      pen.isVertical ? { ...font, anchor: 'middle' } : font,
-    );
-  });
-}
 
 export function drawLane(pen: Pen, row: PlacedRow, lane: PlacedLane): SvgNode[] {
   const { y } = lane;

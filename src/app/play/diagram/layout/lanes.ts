@@ -27,6 +27,7 @@ export interface Lane {
   readonly id: NodeId;
   readonly name: string;
   readonly isClient: boolean;
+  readonly site?: string;
   readonly states: readonly LaneState[];
 }
 
@@ -49,7 +50,7 @@ export function listLanes(excerpt: Excerpt, messages: readonly Message[]): reado
   const nodes = [...servers.filter(takesPart), ...clientsOf(branch, horizon)];
   return tracks.lanes
     .filter(({ id }) => nodes.includes(id))
-    .map(({ id, label, client, segments }) => {
+    .map(({ id, label, client, site, segments }) => {
       // The stage's word for a role can change without a new segment.
       const steps = narrated.filter((seq) => branch.moments[seq]!.node === id);
       const events = new Set([start - 1, ...between(segments, start, end).map(({ seq }) => seq), ...steps]);
@@ -57,7 +58,7 @@ export function listLanes(excerpt: Excerpt, messages: readonly Message[]): reado
         .sort((a, b) => a - b)
         .map((seq) => ({ seq, ...lookAt(excerpt, id, client, seq) }))
         .filter((state, index, all) => index === 0 || !looksAlike(state, all[index - 1]!));
-      return { id, name: label, isClient: client, states };
+      return { id, name: label, isClient: client, ...(site && { site }), states };
     });
 }
 

@@ -109,6 +109,12 @@ const selected = {
   unknownFate: 'no longer in flight',
   link: (a: NodeId, b: NodeId) => `Link ${a} – ${b}`,
   direction: (from: NodeId, to: NodeId) => `${from} → ${to}`,
+  site: {
+    nodes: 'Servers and clients',
+    roundTrips: 'Round trips',
+    roundTrip: 'Round trip',
+    slowed: (millis: number, normal: number) => `${millis} ms (normally ${normal} ms)`,
+  },
   healthy: 'healthy',
   cut: 'cut',
   heldLink: 'held',

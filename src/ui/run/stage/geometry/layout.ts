@@ -56,6 +56,8 @@ export interface Layout extends Room, Placement {
   readonly tear?: Tear;
   /** The servers that stand apart. Like clients, they go with the side of a drawn line on which they are. */
   readonly spares?: readonly NodeId[];
+  /** The names in the servers' circles, if the arrangement shortens them itself. */
+  readonly labels?: ReadonlyMap<NodeId, string>;
   /** Routes go around other servers, as they always do on `grounds`. */
   readonly hasDetours?: true;
   /** The control point of the route between two nodes, if the arrangement bends it. */

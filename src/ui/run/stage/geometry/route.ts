@@ -131,7 +131,7 @@ function controlPoint(layout: Layout, a: Place, b: Place): Point {
 }
 
 /** The path data of an arrowhead at the end of a route. */
-export function arrowAt({ via, to }: Route): string {
+export function arrowAt({ via, to }: Pick<Route, 'via' | 'to'>): string {
   const angle = Math.atan2(to.y - via.y, to.x - via.x);
   const barb = (turn: number) =>
     `${(to.x - 9 * Math.cos(angle + turn)).toFixed(1)} ${(to.y - 9 * Math.sin(angle + turn)).toFixed(1)}`;

@@ -7,7 +7,7 @@ import { useMenuParts } from '#ui/shared/menus/menu-parts.ts';
 import { useLab, useStrings } from '#ui/shared/use-lab.ts';
 import styles from '#ui/run/faults/faults.module.css';
 import { FaultGroup, FaultItem } from '#ui/run/faults/FaultDropdown.tsx';
-import { faultLabel, targetLabel, type FaultTarget } from '#ui/run/faults/target.ts';
+import { faultLabel, sitesOf, targetLabel, type FaultTarget } from '#ui/run/faults/target.ts';
 import { useFaults } from '#ui/run/faults/use-faults.ts';
 import { faultStrings } from '#ui/run/faults/strings/en.ts';
 
@@ -33,7 +33,7 @@ export function FaultMenu({ target, onOpenChange, ...area }: Props) {
           <Menu.ContextPositioner className={styles.positioner!} collisionPadding={8}>
             <Menu.Popup className={styles.menu!}>
               <Items target={target} />
-              {target.type === 'node' && <Asks client={target.node} />}
+              {target.type === 'node' && sitesOf(target).length === 0 && <Asks client={target.node} />}
             </Menu.Popup>
           </Menu.ContextPositioner>
         </Menu.Portal>

@@ -4,9 +4,12 @@
  * again.
  */
 import { polygonContains } from 'd3';
+import { withWholeSites } from '#app/play/faults/site-links.ts';
 import type { Point } from '#base/geometry.ts';
 import type { Choice } from '#model/choice.ts';
+import { isSendingTraffic } from '#model/clients.ts';
 import type { NodeId } from '#model/protocol.ts';
+import { sitesIn } from '#model/sites.ts';
 import { linkId, type World } from '#model/world.ts';
 import { bothDirections, groupsOf, isCut, pairsOf, separate, type Groups } from '#ui/run/stage/links/groups.ts';
 import { along, type Place } from '#ui/run/stage/geometry/lane.ts';
@@ -25,6 +28,14 @@ export interface Stroke {
 type Pair = readonly [NodeId, NodeId];
 
 type Nodes = Pick<Layout, 'servers' | 'clients' | 'spares'>;
+
+/** The choice that a finished stroke makes, if it has an effect. */
+export function choiceForStroke(points: readonly Point[], nodes: Nodes, world: World): Choice | undefined {
+  // A client that sends traffic keeps its links, so that it can find the side that works. In a site, it has no such choice.
+  const clients = nodes.clients.filter(({ id }) => sitesIn(world.network) !== null || !isSendingTraffic(world, id));
+  const choice = strokeMeaning(points, { ...nodes, clients }, world.links)?.choice;
+  return choice && withWholeSites(world.network, choice);
+}
 
 /** Returns null if the stroke has no effect. In a partition, each client goes with the side on which it is drawn. */
 export function strokeMeaning(points: readonly Point[], nodes: Nodes, links: World['links']): Stroke | null {

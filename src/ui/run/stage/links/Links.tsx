@@ -31,11 +31,13 @@ interface Props extends Cursor {
   readonly hasWires: boolean;
   /** The links of a chain or ring, which are drawn even when they are healthy. */
   readonly chain: readonly string[];
+  /** The links whose faults the arrangement shows. */
+  readonly covered: readonly string[] | undefined;
   readonly strings: StageStrings;
 }
 
 export const Links = memo(function Links(props: Props) {
-  const { pairs, layout, links, sides, symbols, hidden, hasWires, chain, strings, selected, tabbable } = props;
+  const { pairs, layout, links, sides, symbols, hidden, hasWires, chain, covered, strings, selected, tabbable } = props;
   const root = useRef<SVGGElement>(null);
   const pointed = usePointedNode(root);
   // A finger cannot hover, so it gets the links of the selected node.
@@ -45,7 +47,7 @@ export const Links = memo(function Links(props: Props) {
     const key = keyOf({ type: 'link', link: linkId(a, b) });
     const [there, back] = [links[linkId(a, b)], links[linkId(b, a)]];
     const isTorn = areSeparated(sides, a, b);
-    const hasFault = (there ?? back) !== undefined && !isTorn;
+    const hasFault = (there ?? back) !== undefined && !isTorn && !covered?.includes(linkId(a, b));
     const isNear =
       near.type === 'node' && pair.includes(near.node) && !pair.some((id) => id !== near.node && hidden.includes(id));
     const isChained = chain.includes(linkId(a, b)) || chain.includes(linkId(b, a));

@@ -19,6 +19,7 @@ import { fitToMessages } from './first-window.ts';
 import { FrameBudget } from './frame-budget.ts';
 import { hitAt, type Hit } from './hit.ts';
 import { layoutOf, alongAndAcross, type Layout } from '#ui/shared/drawing/layout.ts';
+import { extraRoomForNames } from './paint-names.ts';
 import { paint } from './paint.ts';
 import { onThemeChange, paletteOf, type Palette } from '#ui/shared/drawing/palette.ts';
 import type { Scene } from './scene.ts';
@@ -152,7 +153,14 @@ export class Diagram {
     const begun = performance.now();
     const state = this.lab.store.getState();
     const tracks = this.takeIn(state, begun);
-    const layout = layoutOf(width, height, tracks.lanes.length, this.narrow.matches);
+    const isVertical = this.narrow.matches;
+    const layout = layoutOf(
+      width,
+      height,
+      tracks.lanes.length,
+      isVertical,
+      extraRoomForNames(tracks.lanes, isVertical),
+    );
     const viewport = this.windowFor(state, layout, tracks);
     const ratio = (window.devicePixelRatio || 1) * this.magnification;
     if (canvas.width !== Math.round(width * ratio) || canvas.height !== Math.round(height * ratio)) {

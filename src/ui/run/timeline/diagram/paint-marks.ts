@@ -1,8 +1,8 @@
-/** Paints the ruler, bands, event lines, lane names and the overlay that dims the future. */
+/** Paints the ruler, bands, event lines and the overlay that dims the future. */
 import { laneAt, rowsFor, ROW, type RowRequest } from '#ui/shared/drawing/layout.ts';
 import type { Scene } from './scene.ts';
 import { lastAt } from '#app/play/tracks/spans.ts';
-import { segmentAt, type LabelledPoint } from '#app/play/tracks/tracks.ts';
+import type { LabelledPoint } from '#app/play/tracks/tracks.ts';
 import { alongOf, widthOf, windowOf, write } from '#ui/shared/drawing/sheet.ts';
 import { paintTicks } from '#ui/shared/drawing/ticks.ts';
 import { tornLanes } from '#ui/run/timeline/tracks/tears.ts';
@@ -199,44 +199,4 @@ export function paintFuture(scene: Scene): void {
   ctx.globalAlpha = 0.5;
   ctx.fillRect(from, layout.ruler, to - from, layout.foot - layout.ruler);
   ctx.globalAlpha = 1;
-}
-
-/** Paints each lane's name and its epoch at the current event. */
-export function paintNames(scene: Scene): void {
-  const { ctx, layout, palette, tracks, state } = scene;
-  ctx.fillStyle = palette('var(--surface)');
-  ctx.fillRect(0, layout.ruler, layout.start - 2, Math.max(layout.foot, layout.height));
-  const size = Math.max(9, Math.min(12, layout.pitch));
-  // If the lanes are too close together for all names, only some are labelled.
-  const every = Math.ceil((layout.vertical ? 22 : 8) / layout.pitch);
-  tracks.lanes.forEach((lane, index) => {
-    if (index % every !== 0) return;
-    const across = laneAt(layout, index);
-    const chosen = state.selection?.type === 'node' && state.selection.node === lane.id;
-    const segment = segmentAt(lane, state.time, state.cursor);
-    const fill = chosen
-      ? 'var(--accent)'
-      : segment?.status === 'down'
-        ? 'var(--ink-faint)'
-        : lane.client
-          ? 'var(--ink-soft)'
-          : 'var(--ink)';
-    const epoch =
-      segment?.status === 'down' || segment === null || !segment.epoch
-        ? ''
-        : scene.strings.epochShort(scene.epochWord, scene.epochText(segment.epoch));
-    const colour = scene.epochColour(segment?.epoch ?? null);
-    if (layout.vertical) {
-      write(scene, lane.label, epoch === '' ? 20 : 13, across, { fill, size: 12, bold: !lane.client, align: 'center' });
-      write(scene, epoch, 28, across, { fill: colour, size: 10.5, bold: true, align: 'center' });
-    } else {
-      write(scene, lane.label, 16, across, { fill, size, bold: !lane.client });
-      write(scene, epoch, epoch.length > 3 ? 60 : 58, across, {
-        fill: colour,
-        size: size - (epoch.length > 3 ? 2 : 1),
-        bold: true,
-        align: 'right',
-      });
-    }
-  });
 }

@@ -9,12 +9,12 @@ import {
   paintBands,
   paintDecisions,
   paintLeaderNames,
-  paintNames,
   paintRuler,
   paintEventLines,
   paintFuture,
   paintViolations,
 } from './paint-marks.ts';
+import { paintNames } from './paint-names.ts';
 import type { Scene } from './scene.ts';
 
 const COLOURS = { down: 'var(--warn)', paused: 'var(--ink-faint)', clock: 'var(--warn)' } as const;

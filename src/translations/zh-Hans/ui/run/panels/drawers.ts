@@ -97,6 +97,12 @@ const selected = {
   unknownFate: '已不在传输中',
   link: (a, b) => zh`链路 ${a} – ${b}`,
   direction: (from, to) => `${from} → ${to}`,
+  site: {
+    nodes: '节点与客户端',
+    roundTrips: '往返时间',
+    roundTrip: '往返时间',
+    slowed: (millis, normal) => `${millis} ms（正常为 ${normal} ms）`,
+  },
   healthy: '正常',
   cut: '已切断',
   heldLink: '已扣留',

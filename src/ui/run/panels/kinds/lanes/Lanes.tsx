@@ -7,13 +7,16 @@ import { Fragment, useRef, useState } from 'react';
 import { epochColour } from '#app/plugins/epoch-colours.ts';
 import type { Millis } from '#model/protocol.ts';
 import type { LaneMark, LanesPanel } from '#model/panels/panels.ts';
+import { sitesIn } from '#model/sites.ts';
 import { LOSS_WEIGHT } from '#ui/run/panels/reveal.ts';
 import { measureStrings } from '#ui/shared/format/strings/en.ts';
 import { useOtherPanel } from '#ui/run/panels/use-other-panel.ts';
 import { useNow } from '#ui/run/now.ts';
 import { Concluded } from '#ui/run/panels/kinds/parts/Lines.tsx';
+import { widthOfRowNames } from '#ui/run/panels/kinds/parts/row-names.ts';
+import { SITE_HEADING_PX, SiteHeading } from '#ui/run/panels/kinds/parts/SiteHeading.tsx';
 import { RowName } from '#ui/run/panels/kinds/parts/RowName.tsx';
-import { bySide } from '#app/run/sides.ts';
+import { bySide, type Sided } from '#app/run/sides.ts';
 import { Tear } from '#ui/run/panels/kinds/parts/Tear.tsx';
 import { kindStrings } from '#ui/run/panels/kinds/strings/en.ts';
 import { usePanelBeforeRound, usePanels } from '#ui/run/panels/use-panels.ts';
@@ -34,6 +37,8 @@ const HEAD_PX = 38;
 const LOW_HEAD_PX = 16;
 /** With less height than this per lane, the picture is low. */
 const LANE_PX = 58;
+/** The width of the names, in a usual picture and in a low one. */
+const NAMES_PX = { usual: 90, low: 44 } as const;
 const INSET = 2;
 /** The shortest range shown, so that a new transaction has room to grow and the ruler's labels differ. */
 const SHORTEST_MS: Millis = 40;
@@ -88,8 +93,8 @@ interface FigureProps extends Omit<Props, 'explained'> {
 function Figure({ panel, rivals, detailed, isMain, isStacked }: FigureProps) {
   const { title, identity, decision } = panel;
   const to = endOf(panel);
-  const { links } = useNow().world;
-  const sides = bySide(panel.lanes, isMain ? links : {});
+  const { world, branch } = useNow();
+  const sides = bySide(panel.lanes, isMain ? world.links : {}, sitesIn(world.network));
   // Where room is short, the locks on the stage and in the bars are enough.
   const hasLocks = !useSmallWindow() && !isStacked;
   const lanes = sides.map(({ row }) => ({
@@ -100,13 +105,16 @@ function Figure({ panel, rivals, detailed, isMain, isStacked }: FigureProps) {
   const before = usePanelBeforeRound(panel, isMain);
   const frame = useRef<HTMLDivElement>(null);
   const { width, height } = useSize(frame) ?? { width: 300, height: 0 };
-  const isLow = !detailed && (isStacked || height < HEAD_PX + lanes.length * LANE_PX);
+  const headingsHeight = sides.filter(({ site }) => site).length * SITE_HEADING_PX;
+  const isLow = !detailed && (isStacked || height < HEAD_PX + lanes.length * LANE_PX + headingsHeight);
   const head = detailed ? HEAD_PX : isStacked && decision === null ? 0 : LOW_HEAD_PX;
-  const places = layoutLanes(lanes, to, isMain ? height - head : lanes.length * LANE_PX);
+  const headings = sides.map(({ site }) => (site && !isLow ? SITE_HEADING_PX : 0));
+  const places = layoutLanes(lanes, to, isMain ? height - head : lanes.length * LANE_PX + headingsHeight, headings);
   const minHeight = isMain ? head + heightOf(layoutLanes(lanes, to, 0)) : head + heightOf(places);
   const style = {
     minHeight: `max(${minHeight}px, ${head}px + ${lanes.length} * var(--low-row, 0px))`,
     flex: `${lanes.length} 1 ${head}px`,
+    '--names': `${widthOfRowNames(branch.scenario.servers, isLow, isLow ? NAMES_PX.low : NAMES_PX.usual)}px`,
     '--transaction': identity && epochColour(identity.epoch),
   };
   return (
@@ -129,15 +137,21 @@ function Figure({ panel, rivals, detailed, isMain, isStacked }: FigureProps) {
       <div ref={frame} className={styles.frame}>
         <Chart {...{ rivals, before, places, head, width, detailed }} panel={{ ...panel, lanes, to }} />
       </div>
-      {places.map(
-        ({ top }, index) =>
-          sides[index]!.isTorn && (
-            <div key={top} className={styles.torn} style={{ top: head + top - 4 }}>
-              <Tear />
-            </div>
-          ),
-      )}
+      {sides.map(({ isTorn, site }, index) => (
+        <Divider key={index} {...{ isTorn, site }} top={head + places[index]!.top} />
+      ))}
     </figure>
+  );
+}
+
+/** What separates a lane from the one above it: a tear, the heading of its site, both or neither. */
+function Divider({ isTorn, site, top }: Omit<Sided<unknown>, 'row'> & { readonly top: number }) {
+  if (!isTorn && site === undefined) return null;
+  return (
+    <div className={styles.divider} style={{ top: top - (isTorn ? 4 : 1) }}>
+      {isTorn && <Tear />}
+      {site && <SiteHeading site={site} />}
+    </div>
   );
 }
 

@@ -73,13 +73,18 @@ export interface LaneLayout {
 
 /**
  * The bars share the height that the marks and locks leave of `room`. Each lane keeps space for one lock if any lane has
- * one, so that the lanes do not move as the locks are taken.
+ * one, so that the lanes do not move as the locks are taken. `headings` has the height to keep free at the top of each lane.
  */
-export function layoutLanes(lanes: readonly Lane[], to: Millis, room: number): readonly LaneLayout[] {
+export function layoutLanes(
+  lanes: readonly Lane[],
+  to: Millis,
+  room: number,
+  headings: readonly number[] = [],
+): readonly LaneLayout[] {
   const fewestLocks = lanes.some(({ locks }) => locks.length > 0) || room > lanes.length * HIGHEST_BAR ? 1 : 0;
-  const parts = lanes.map((lane) => {
+  const parts = lanes.map((lane, index) => {
     const locks = lockRows(lane.locks, to);
-    const above = lane.marks.length > 0 ? MARKS : 0;
+    const above = (headings[index] ?? 0) + (lane.marks.length > 0 ? MARKS : 0);
     return { locks, above, below: LOCK * Math.max(fewestLocks, ...locks.map((row) => row + 1)) };
   });
   const share = Math.floor((room - parts.reduce((sum, { above, below }) => sum + above + below, 0)) / lanes.length);

@@ -4,12 +4,14 @@ import type { ReactNode } from 'react';
 import { joinClauses } from '#base/prose.ts';
 import type { Tone } from '#model/panels/panels.ts';
 import type { NodeId } from '#model/protocol.ts';
+import { serversOf } from '#model/servers.ts';
 import { useArgued } from '#ui/run/asking.ts';
 import { panelStrings } from '#ui/run/panels/strings/en.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { epochInk } from '#app/plugins/epoch-colours.ts';
-import { useLab, useStrings } from '#ui/shared/use-lab.ts';
+import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import styles from './cells.module.css';
+import { rowLabel } from './row-names.ts';
 
 interface Props {
   readonly node: NodeId;
@@ -25,6 +27,7 @@ export function RowName({ node, tone, epoch, details = [], children }: Props) {
   const lab = useLab();
   const { down } = useStrings(panelStrings);
   const argued = useArgued(node);
+  const label = useLabState(({ branch }) => rowLabel(serversOf(branch), node));
   const isDown = tone === 'down';
   return (
     <button
@@ -35,10 +38,10 @@ export function RowName({ node, tone, epoch, details = [], children }: Props) {
       data-argued={argued}
       data-down={isDown || undefined}
       onClick={() => lab.select({ type: 'node', node })}
-      title={details.join('\n') || undefined}
+      title={(label === node ? details : [node, ...details]).join('\n') || undefined}
     >
       <b>
-        <span>{node}</span>
+        <span>{label}</span>
         {tone === 'leading' && <Crown size={14} fill="currentColor" aria-hidden />}
         {isDown && <Zap size={14} aria-hidden />}
       </b>{' '}

@@ -8,11 +8,20 @@ import { joinPhrases } from '#base/prose.ts';
 import type { NodeId } from '#model/protocol.ts';
 import type { CopyState, KeyCopy, ServerRing } from '#model/panels/server-ring.ts';
 import { LOSS_WEIGHT } from '#ui/run/panels/reveal.ts';
+import { SITE_HEADING_PX, SiteHeading } from '#ui/run/panels/kinds/parts/SiteHeading.tsx';
 import { Tear } from '#ui/run/panels/kinds/parts/Tear.tsx';
 import { useExplained } from '#ui/run/use-explained.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { useStrings } from '#ui/shared/use-lab.ts';
-import { chooseNames, nameWidth, spansOf, TEAR_PX, type GridColumn, type GridLayout } from './grid-layout.ts';
+import {
+  chooseNames,
+  nameWidth,
+  spansOf,
+  TEAR_PX,
+  type GridColumn,
+  type GridLayout,
+  type RowOrder,
+} from './grid-layout.ts';
 import styles from './grid.module.css';
 import { GridFooter } from './GridFooter.tsx';
 import { ownerStyle } from './owner-style.ts';
@@ -61,27 +70,36 @@ export function KeyGrid({
   title,
   ring,
   layout,
-  sides,
+  order,
   name,
 }: Grid & {
-  readonly sides: readonly (readonly NodeId[])[];
+  readonly order: RowOrder;
   readonly title: string;
   readonly name: (node: NodeId) => ReactNode;
 }) {
-  const { columns, left, pitch, margin, head, row, rowGap, isTiny } = layout;
+  const { columns, left, pitch, margin, head, heading, row, rowGap, isTiny } = layout;
   const pointed = usePointedKey();
-  const rows = sides.flatMap((side, index) => side.map((node, place) => ({ node, isTorn: index > 0 && place === 0 })));
-  const heights = [head, isTiny ? 3 : 5, ...rows.map(({ isTorn }) => row + (isTorn ? TEAR_PX : 0))];
+  const heights = [
+    head,
+    isTiny ? 3 : 5,
+    ...order.map(({ isTorn, site }) => row + (isTorn ? TEAR_PX : 0) + (site ? heading : 0)),
+  ];
   const sizes = {
     '--columns': `${left}px repeat(${columns.length}, ${pitch}px) ${margin}px`,
     '--pitch': `${pitch}px`,
     // Two gaps add up to whole pixels, or narrow columns would show false stripes.
     '--gap': `${Math.min(2, Math.floor(pitch / 6)) / 2}px`,
     '--tear': `${TEAR_PX + rowGap}px`,
+    '--heading': `${heading}px`,
     '--row': `${row}px`,
   } as CSSProperties;
   return (
-    <div className={styles.grid} style={sizes} data-low={row < TWO_LINES_PX || undefined}>
+    <div
+      className={styles.grid}
+      style={sizes}
+      data-named={heading === SITE_HEADING_PX || undefined}
+      data-low={row < TWO_LINES_PX || undefined}
+    >
       <div
         role="table"
         aria-label={title}
@@ -108,8 +126,8 @@ export function KeyGrid({
             {...pointingAt(key)}
           />
         ))}
-        {rows.map(({ node, isTorn }, place) => (
-          <Row key={node} {...{ ring, layout, node, place, isTorn }}>
+        {order.map(({ row: { node }, isTorn, site }, place) => (
+          <Row key={node} {...{ ring, layout, node, place, isTorn, site }}>
             {name(node)}
           </Row>
         ))}
@@ -170,16 +188,19 @@ interface RowProps extends Grid {
   readonly place: number;
   /** The row is the first of another side of a partition. */
   readonly isTorn: boolean;
+  /** The site whose rows begin with this one. */
+  readonly site: string | undefined;
   readonly children: ReactNode;
 }
 
-function Row({ ring, layout, node, place, isTorn, children }: RowProps) {
+function Row({ ring, layout, node, place, isTorn, site, children }: RowProps) {
   const strings = useStrings(ringStrings);
   const explained = useExplained(node);
   const { isDown, isMember } = ring.seats.find((seat) => seat.node === node)!;
   return (
     <div role="row" className={styles.row} style={{ gridRow: place + 3 }}>
       {isTorn && <Tear />}
+      {site && <SiteHeading site={site} />}
       <span
         role="rowheader"
         className={styles.server}

@@ -1,14 +1,15 @@
 /** One row per server with the keys that it holds. The replicas of a read or write show their value of its key instead. */
-import type { CSSProperties, ReactNode } from 'react';
+import { Fragment, type CSSProperties, type ReactNode } from 'react';
 import { joinPhrases } from '#base/prose.ts';
 import type { NodeId } from '#model/protocol.ts';
 import type { KeyRow, RingWalk } from '#model/panels/server-ring.ts';
 import { LOSS_WEIGHT } from '#ui/run/panels/reveal.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { useStrings } from '#ui/shared/use-lab.ts';
+import { SiteHeading } from '#ui/run/panels/kinds/parts/SiteHeading.tsx';
 import { Tear } from '#ui/run/panels/kinds/parts/Tear.tsx';
 import { useExplained } from '#ui/run/use-explained.ts';
-import { FLAWS } from './grid-layout.ts';
+import { FLAWS, type RowOrder } from './grid-layout.ts';
 import { ownerStyle } from './owner-style.ts';
 import styles from './rows.module.css';
 import { ringStrings } from './strings/en.ts';
@@ -22,30 +23,39 @@ interface Props {
   readonly walk: RingWalk | null;
   /** Leaves out the order of the servers on the ring. */
   readonly isPlain?: boolean;
-  /** The servers to show, in order and by side of a partition. By default, all are shown. */
-  readonly sides?: readonly (readonly NodeId[])[];
+  /** The servers to show, by side of a partition and by site. By default, all are shown. */
+  readonly order?: RowOrder;
   /** Draws a server's name. */
   readonly name: (node: NodeId) => ReactNode;
 }
 
-export function KeyRows({ title, seats, walk, isPlain = false, sides, name }: Props) {
+export function KeyRows({ title, seats, walk, isPlain = false, order, name }: Props) {
   // Where many keys move at once, their dashed outlines have to say it.
   const isCrowded = seats.some(({ keys }) => keys.filter(({ state }) => state === 'coming').length > MOST_COMING);
-  const groups = sides?.map((side) => side.map((id) => seats.find(({ node }) => node === id)!)) ?? [seats];
+  const rows: RowOrder = order ?? seats.map((row) => ({ row, isTorn: false, site: undefined }));
   return (
     <ul className={styles.rows} aria-label={title} data-walking={walk !== null || undefined}>
-      {groups.flatMap((rows, side) => [
-        side > 0 && (
-          <li key={side} className={styles.tear} style={{ '--side': side } as CSSProperties} aria-hidden>
-            <Tear />
-          </li>
-        ),
-        ...rows.map((seat) => (
-          <Row key={seat.node} seat={seat} position={seats.indexOf(seat)} {...{ side, walk, isPlain, isCrowded }}>
-            {name(seat.node)}
-          </Row>
-        )),
-      ])}
+      {rows.map(({ row: { node }, isTorn, site }, index) => {
+        const side = rows.slice(0, index + 1).filter((one) => one.isTorn).length;
+        const position = seats.findIndex((seat) => seat.node === node);
+        return (
+          <Fragment key={node}>
+            {isTorn && (
+              <li className={styles.tear} style={{ '--side': side } as CSSProperties} aria-hidden>
+                <Tear />
+              </li>
+            )}
+            {site && (
+              <li className={styles.site} aria-hidden>
+                <SiteHeading site={site} />
+              </li>
+            )}
+            <Row seat={seats[position]!} {...{ position, side, walk, isPlain, isCrowded }}>
+              {name(node)}
+            </Row>
+          </Fragment>
+        );
+      })}
     </ul>
   );
 }

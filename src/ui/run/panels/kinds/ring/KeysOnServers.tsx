@@ -1,10 +1,12 @@
 /** The picture beside a ring of servers: a grid of all copies, or plain rows where a grid would be no better. */
-import { useEffect, useRef } from 'react';
-import { groupsOf, isCut } from '#app/run/sides.ts';
+import { useEffect, useRef, type CSSProperties } from 'react';
+import { bySide } from '#app/run/sides.ts';
 import { isSendingTraffic } from '#model/clients.ts';
 import type { RingPanel } from '#model/panels/panels.ts';
 import type { KeyRow, ServerRing } from '#model/panels/server-ring.ts';
+import { sitesIn } from '#model/sites.ts';
 import { useNow } from '#ui/run/now.ts';
+import { rowLabel, widthOfRowNames } from '#ui/run/panels/kinds/parts/row-names.ts';
 import { useSize } from '#ui/shared/hooks/use-size.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { useLab, useStrings } from '#ui/shared/use-lab.ts';
@@ -15,6 +17,8 @@ import { stopPointing } from './pointed-key.ts';
 import styles from './rows.module.css';
 import { ringStrings } from './strings/en.ts';
 
+const CROWN_PX = 18;
+
 interface Props {
   readonly panel: RingPanel;
   readonly ring: ServerRing;
@@ -24,14 +28,23 @@ export function KeysOnServers({ panel: { title, owners }, ring }: Props) {
   const { rows, columns, isPlain, walk, summary } = ring;
   const strings = useStrings(ringStrings);
   const lab = useLab();
-  const { world } = useNow();
+  const { world, branch } = useNow();
+  const { servers } = branch.scenario;
   const frame = useRef<HTMLDivElement>(null);
   const size = useSize(frame);
   useEffect(() => stopPointing, []);
   const hasTraffic = Object.keys(world.nodes).some((node) => isSendingTraffic(world, node));
   const hasSeveralKeys = columns.some(({ key }) => key !== (walk ?? columns[0]!).key);
-  const sides = groupsOf(rows, (a, b) => isCut(world.links, a, b));
-  const layout = size !== null && hasSeveralKeys ? layoutGrid(size, ring, sides.length - 1) : null;
+  const order = bySide(
+    rows.map((node) => ({ node })),
+    world.links,
+    sitesIn(world.network),
+  );
+  const sideOf = (node: string): number =>
+    order.slice(0, order.findIndex(({ row }) => row.node === node) + 1).filter(({ isTorn }) => isTorn).length;
+  // These names have no crown, so they need less room than those of other pictures.
+  const namesWidth = widthOfRowNames(servers, false, 0) - CROWN_PX;
+  const layout = size !== null && hasSeveralKeys ? layoutGrid(size, ring, { order, namesWidth }) : null;
   // Low rows show only the key of the latest request.
   const hasOtherLoss = columns.some(
     ({ key, cells }) => key !== walk?.key && Object.values(cells).some(({ state }) => state === 'lost'),
@@ -45,19 +58,17 @@ export function KeysOnServers({ panel: { title, owners }, ring }: Props) {
         title={owners.find(({ id }) => id === node)?.text}
         onClick={() => lab.select({ type: 'node', node })}
       >
-        {node}
+        {rowLabel(servers, node)}
       </button>
-      {sides.length > 1 && (
-        <span className={controls.hidden}>{strings.side(1 + sides.findIndex((side) => side.includes(node)))}</span>
-      )}
+      {order.some(({ isTorn }) => isTorn) && <span className={controls.hidden}>{strings.side(1 + sideOf(node))}</span>}
     </>
   );
   return (
-    <div ref={frame} className={styles.picture}>
+    <div ref={frame} className={styles.picture} style={{ '--names': `${namesWidth}px` } as CSSProperties}>
       {isGrid ? (
-        <KeyGrid {...{ title, ring, layout, sides, name }} />
+        <KeyGrid {...{ title, ring, layout, order, name }} />
       ) : (
-        <KeyRows {...{ title, walk, isPlain, sides, name }} seats={rowsOf(ring)} />
+        <KeyRows {...{ title, walk, isPlain, order, name }} seats={rowsOf(ring)} />
       )}
       {(!isGrid || layout.footer === 'summary') && (
         <p className={styles.summary}>

@@ -1,4 +1,5 @@
 /** Fits the grid of copies into its picture. Columns shrink and then merge, so that it never scrolls. Lengths are in px. */
+import type { Sided } from '#app/run/sides.ts';
 import type { Size } from '#base/geometry.ts';
 import { displayWidth } from '#base/display-width.ts';
 import {
@@ -21,6 +22,11 @@ const LETTER_PX = 7;
 const MANY_ROWS = 7;
 /** The room between two sides of a partition. */
 export const TEAR_PX = 10;
+/** The room for a site's heading, with its name and without. */
+const HEADING_PX = { named: 18, low: 3 } as const;
+
+/** The servers in the order of their rows. */
+export type RowOrder = readonly Sided<{ readonly node: string }>[];
 
 /** One key, or several neighbours with their worst state. */
 export interface GridColumn extends KeyColumn {
@@ -32,11 +38,13 @@ export type GridLayout = ReturnType<typeof layoutGrid>;
 export function layoutGrid(
   { width, height }: Size,
   { rows, columns: keys, change }: Pick<ServerRing, 'rows' | 'columns' | 'change'>,
-  tears = 0,
+  { order = [], namesWidth = 0 }: { readonly order?: RowOrder; readonly namesWidth?: number } = {},
 ) {
   const [isTiny, isLow] = [height < HEIGHT_PX.tiny, height < HEIGHT_PX.low];
   const isCrowded = rows.length > MANY_ROWS;
-  const left = isTiny ? 34 : 42;
+  const left = Math.max(isTiny ? 34 : 42, isTiny ? 0.7 * namesWidth : namesWidth);
+  const heading = isLow ? HEADING_PX.low : HEADING_PX.named;
+  const dividers = order.reduce((sum, { isTorn, site }) => sum + (isTorn ? TEAR_PX : 0) + (site ? heading : 0), 0);
   const unused = Math.min(MARGIN_PX.most, width - left - PITCH_PX.most * keys.length);
   const needsRoom = PITCH_PX.named * keys.length > width - left - MARGIN_PX.wide;
   const margin = isTiny && isCrowded ? 0 : Math.max(unused, isLow || needsRoom ? MARGIN_PX.narrow : MARGIN_PX.wide);
@@ -56,7 +64,7 @@ export function layoutGrid(
   const legendLines = Math.ceil(((states.length + (perColumn > 1 ? 2 : 0)) * LEGEND_ITEM_PX) / width);
   const rowGap = isTiny ? (isCrowded ? 1 : 2) : isLow || isCrowded ? 3 : 5;
   const below = isTiny ? 0 : HEIGHT_PX.counts + 10 + legendLines * HEIGHT_PX.legendLine;
-  const free = height - head - 5 - below - (rows.length + 2) * rowGap - tears * TEAR_PX;
+  const free = height - head - 5 - below - (rows.length + 2) * rowGap - dividers;
   const compares = change?.comparison !== undefined && !isTiny && free - FOOTER_PX.lowComparison >= 12 * rows.length;
   const footer: keyof typeof FOOTER_PX = compares
     ? isLow
@@ -66,7 +74,7 @@ export function layoutGrid(
       ? 'none'
       : 'summary';
   const row = Math.max(6, Math.min(HEIGHT_PX.mostPerRow, Math.floor((free - FOOTER_PX[footer]) / rows.length)));
-  return { isTiny, columns, perColumn, states, namesAll, footer, left, margin, pitch, head, row, rowGap };
+  return { isTiny, columns, perColumn, states, namesAll, footer, left, margin, pitch, head, heading, row, rowGap };
 }
 
 function merge(keys: readonly KeyColumn[]): GridColumn {

@@ -4,10 +4,13 @@ import { fateOf } from '#app/play/ask/fate.ts';
 import { hasQuestions } from '#app/play/ask/load-inquiry.ts';
 import { joinPhrases, withLabel } from '#base/prose.ts';
 import type { Conclusion, TableCell, TablePanel, TableRow } from '#model/panels/panels.ts';
+import { sitesIn } from '#model/sites.ts';
 import { useNow } from '#ui/run/now.ts';
 import { cellStyle } from '#ui/run/panels/kinds/parts/cell-style.ts';
 import cells from '#ui/run/panels/kinds/parts/cells.module.css';
 import { Concluded } from '#ui/run/panels/kinds/parts/Lines.tsx';
+import { widthOfRowNames } from '#ui/run/panels/kinds/parts/row-names.ts';
+import { SITE_HEADING_PX, SiteHeading } from '#ui/run/panels/kinds/parts/SiteHeading.tsx';
 import { RowName } from '#ui/run/panels/kinds/parts/RowName.tsx';
 import { FateSample, useFates, type Fates } from '#ui/run/panels/kinds/parts/fates.tsx';
 import { panelStrings } from '#ui/run/panels/strings/en.ts';
@@ -27,6 +30,7 @@ import styles from './Tiles.module.css';
 
 /** A row with less height than this has only one line. */
 const TWO_LINES_PX = 50;
+const HEADER_PX = { usual: 72, low: 44 } as const;
 
 const cellOf = (cell: string | TableCell): TableCell => (typeof cell === 'string' ? { text: cell } : cell);
 
@@ -35,9 +39,11 @@ export function Tiles({ panel, conclusion }: { readonly panel: TablePanel; reado
   const rows = panel.rows.flatMap(({ node, ...row }) => (node === null ? [] : [{ ...row, node }]));
   const before = usePanelBeforeRound(panel, true);
   const { branch, world } = useNow();
-  const sides = bySide(rows, world.links);
+  const sides = bySide(rows, world.links, sitesIn(world.network));
   const grid = useRef<HTMLDivElement>(null);
-  const size = useSize(grid);
+  const height = useSize(grid)?.height ?? Infinity;
+  const isLow = height < rows.length * TWO_LINES_PX + sides.filter(({ site }) => site).length * SITE_HEADING_PX;
+  const header = widthOfRowNames(branch.scenario.servers, isLow, isLow ? HEADER_PX.low : HEADER_PX.usual);
   const { votes } = useStrings(panelStrings).logs;
   const fates = useFates(rows.map((row) => row.cells.flatMap((cell) => cellOf(cell).tile ?? [])));
   const tip = useTip();
@@ -51,11 +57,11 @@ export function Tiles({ panel, conclusion }: { readonly panel: TablePanel; reado
       <div
         ref={grid}
         className={styles.grid}
-        style={{ '--columns': columns.length } as CSSProperties}
+        style={{ '--columns': columns.length, '--header': `${header}px` } as CSSProperties}
         role="grid"
         aria-label={panel.title}
         data-facts
-        data-low={(size !== null && size.height < rows.length * TWO_LINES_PX) || undefined}
+        data-low={isLow || undefined}
         onKeyDown={onKeyDown}
         {...tip.handlers}
       >
@@ -69,9 +75,10 @@ export function Tiles({ panel, conclusion }: { readonly panel: TablePanel; reado
             </div>
           ))}
         </div>
-        {sides.map(({ row, isTorn }, number) => (
+        {sides.map(({ row, isTorn, site }, number) => (
           <Fragment key={row.node}>
             {isTorn && <Tear />}
+            {site && <SiteHeading site={site} />}
             <Row
               row={row}
               fates={fates}
