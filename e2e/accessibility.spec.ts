@@ -81,7 +81,8 @@ const DIALOGS: readonly (readonly [name: string, open: (lab: Lab) => Promise<voi
     'cluster',
     async (lab) => {
       await lab.command('Your own cluster');
-      await lab.page.getByRole('textbox', { name: 'Frankfurt – Dublin' }).fill('');
+      await lab.page.getByRole('button', { name: 'Two data centres' }).click();
+      await lab.page.getByRole('textbox', { name: 'Main – Standby' }).fill('');
     },
   ],
   ['share', (lab) => lab.command('Share a link')],

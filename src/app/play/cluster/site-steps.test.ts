@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import type { Lab } from '#app/lab.ts';
 import { changeRun } from '#app/play/compare/change-run.ts';
 import { resizeRun } from '#app/play/compare/resize-run.ts';
+import { typedLine } from '#app/play/faults/typed-line.ts';
 import { commandFor } from '#app/play/steps/command-text.ts';
 import { planOf } from '#app/play/steps/plan-text.ts';
 import { groupsOf, isCut } from '#app/run/sides.ts';
@@ -156,4 +157,13 @@ test('the Action field, the plan and the command name the sites', async () => {
   const { lines, isExact } = await planOf(branchOf(lab));
   expect([lines.slice(1), isExact]).toEqual([actions.map((line, index) => `${3000 + 100 * index}ms ${line}`), true]);
   expect((await commandFor(lab))!.text).toContain(lines.join('\n'));
+});
+
+test.each([
+  ['crash Dublin', { type: 'crash', node: 'zone:Dublin' }],
+  ['4s cut Frankfurt-Dublin', { type: 'cut', links: ['zone:Frankfurt>zone:Dublin', 'zone:Dublin>zone:Frankfurt'] }],
+  ['write city = Dublin', { type: 'request', command: 'put city Dublin' }],
+])('the search reads "%s" as an action', async (text, choice) => {
+  const lab = await labAfter('latency 1ms');
+  expect(typedLine(lab.store.getState(), text)).toMatchObject({ choice });
 });

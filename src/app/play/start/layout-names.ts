@@ -3,6 +3,7 @@ import type { Layout } from '#app/share/steps.ts';
 import { canonical } from '#base/fingerprint.ts';
 import { nodesOf, renameNodes } from '#model/choice-nodes.ts';
 import { zoneIn, type Choice, type ChoiceOf } from '#model/choice.ts';
+import { renameIn } from '#model/name-syntax.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { membersOfSites } from '#model/sites.ts';
 import { endsOf, linkId } from '#model/world.ts';
@@ -67,7 +68,7 @@ export function moveLine(line: Choice, from: Layout, to: Layout): Choice {
     ...from.clients.filter((id) => !to.clients.includes(id)),
   ];
   const moved = renameNodes('packet' in choice ? choice : removeNodes(choice, removed), rename);
-  if (moved.type === 'request') return { ...moved, command: moved.command.replaceAll(/[^\s,]+/g, rename) };
+  if (moved.type === 'request') return { ...moved, command: renameIn(moved.command, rename) };
   const isWholeSplit = moved.type === 'partition' && unnamedIn(choice, from).length === 0;
   return isWholeSplit ? withAllNodes(moved, to) : moved;
 }
