@@ -6,10 +6,13 @@
  */
 import { EMPTY_TABLE, isLargeTable, toObject, valueAt, withValue, type KeyTable } from '#base/key-table.ts';
 import { getOwn } from '#base/own.ts';
+import { items } from '#base/sequence.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
+import type { Sentence } from '#model/sentence.ts';
 import type { Spec } from '#model/spec.ts';
 import type { NodeId, OpId, Plain } from '#model/protocol.ts';
 import type { Moment, World } from '#model/world.ts';
+import type { History, Operation } from './history.ts';
 
 interface Value {
   readonly op: OpId;
@@ -146,10 +149,17 @@ export function lostValue({ objects, lost }: Writes, op: OpId | undefined): stri
   );
 }
 
-/** Adds the writes that the plugin's own observer knows to be lost, even if some server still has their values. */
-export function withObservedLosses(found: readonly OpId[], plugin: ProtocolPlugin, observed: unknown): readonly OpId[] {
-  const own = plugin.lostWrites?.(observed) ?? [];
-  return own.length === 0 ? found : [...new Set([...own.map(({ op }) => op), ...found])];
+/** The writes that the plugin's own observer knows to be lost, even if some server still has their values. */
+export function observedLosses(
+  plugin: ProtocolPlugin,
+  observed: unknown,
+  { operations }: History,
+): readonly { readonly op: OpId; readonly why: Sentence }[] {
+  const isAcknowledgedWrite = ({ command, returned }: Operation): boolean =>
+    returned?.outcome === 'ok' && plugin.spec?.reads?.(command) !== true;
+  let acknowledged: ReadonlySet<OpId> | undefined;
+  const listAcknowledged = () => new Set(items(operations).flatMap((one) => (isAcknowledgedWrite(one) ? one.op : [])));
+  return plugin.lostWrites?.(observed, (op) => (acknowledged ??= listAcknowledged()).has(op)) ?? [];
 }
 
 /** Clients are not searched, because they cannot serve reads. */

@@ -10,7 +10,7 @@ import type { Spec } from '#model/spec.ts';
 import type { Scenario } from '#model/trace.ts';
 import type { Moment, World } from '#model/world.ts';
 import { NO_HISTORY, recordMoment, type History } from './history.ts';
-import { lostValue, lostWrites, NO_WRITES, withObservedLosses, written, type Writes } from './lost-writes.ts';
+import { lostValue, lostWrites, NO_WRITES, observedLosses, written, type Writes } from './lost-writes.ts';
 import { concerns } from './monitor.ts';
 import { checkMoment, initialCheckState, PROMISES, type CheckState, type Verdict } from './properties.ts';
 import { propertyResults, type HistoryResult, type PropertyResult } from './property-states.ts';
@@ -102,7 +102,8 @@ const missingWrites = new WeakMap<World, readonly OpId[]>();
 export function lostWritesOf({ plugin, scenario }: Subject, checks: RunChecks, world: World): readonly OpId[] {
   const missing = missingWrites.get(world) ?? lostWrites(checks.writes, serversIn(world, scenario), world);
   missingWrites.set(world, missing);
-  return withObservedLosses(missing, plugin, checks.checkState.observed);
+  const own = observedLosses(plugin, checks.checkState.observed, checks.history);
+  return own.length === 0 ? missing : [...new Set([...own.map(({ op }) => op), ...missing])];
 }
 
 /** The first violation of each violated property, earliest first. */

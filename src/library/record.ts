@@ -7,6 +7,7 @@ import { runToEnd } from '#base/run-to-end.ts';
 import { items } from '#base/sequence.ts';
 import { checkHistory } from '#checks/consistency.ts';
 import type { Operation as Recorded } from '#checks/history.ts';
+import { observedLosses } from '#checks/lost-writes.ts';
 import { hasEnded, type Verdict } from '#checks/properties.ts';
 import type { PropertyResult } from '#checks/property-states.ts';
 import {
@@ -155,7 +156,8 @@ export class RunRecord {
 
   /** Why the plugin's observer considers a write lost, or null if it does not. */
   whyLost(op: OpId): string | null {
-    return this.plugin.lostWrites?.(this.checks.checkState.observed).find((write) => write.op === op)?.why.en ?? null;
+    const { checkState, history } = this.checks;
+    return observedLosses(this.plugin, checkState.observed, history).find((write) => write.op === op)?.why.en ?? null;
   }
 
   /** Returns the virtual time of an event, in ms. */

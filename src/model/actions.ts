@@ -30,6 +30,7 @@ export type ActionKind =
   | 'takeBackup'
   | 'restore'
   | 'restoreLatest'
+  | 'force'
   | 'join'
   | 'remove';
 
@@ -83,11 +84,22 @@ export interface Route {
 
 export type RouteContext<S = unknown, M = unknown, D = unknown> = Pick<ActionContext<S, M, D>, 'scenario' | 'world'>;
 
+/** How a server that has just started becomes a member. */
+export interface Admission {
+  /** The server to ask, and the commands to send it in turn. */
+  readonly to: NodeId;
+  readonly commands: readonly string[];
+  /** False if too few members can communicate to commit the change. */
+  readonly hasMajority: boolean;
+}
+
 export interface Actions<S = unknown, M = unknown, D = unknown> {
   /** Called for servers that are down, too. */
   offers(server: NodeId, context: ActionContext<S, M, D>): readonly ActionOffer[];
   /** For subjects in which it matters which client acts. */
   clientOffers?(client: NodeId, context: ActionContext<S, M, D>): readonly ActionOffer[];
+  /** For a protocol that allows the choice `server`. `replaced` is the member that leaves, if any. */
+  admit?(server: NodeId, replaced: NodeId | null, context: RouteContext<S, M, D>): Admission;
   /** Null or absent if the client finds a working server by itself. */
   route?(command: Plain, context: RouteContext<S, M, D>): Route | null;
   /** The command that the request dialog starts with. */

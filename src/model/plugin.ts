@@ -57,7 +57,10 @@ export interface ProtocolPlugin<S = unknown, M = unknown, D = unknown, G = unkno
   readonly observer: Observer<S, M, D, G>;
   readonly properties: readonly Property<S, M, D, G>[];
   /** The acknowledged writes that the observer knows to be lost, each with the reason. */
-  lostWrites?(observed: G): readonly { readonly op: OpId; readonly why: Sentence }[];
+  lostWrites?(
+    observed: G,
+    isAcknowledgedWrite: (op: OpId) => boolean,
+  ): readonly { readonly op: OpId; readonly why: Sentence }[];
   /** Present if all writes depend on one leader. The lab can then tell when they were possible. */
   readonly writeRule?: WriteRule;
   /** Why a server did nothing with the operator's command in this event, or null. `run` reports such plan lines. */

@@ -27,6 +27,8 @@ export interface RandomTests {
   (seed: number, off: readonly RuleId[]): RandomTest;
   /** Returns tests that are built around these settings, for a plugin whose nodes follow from its settings. */
   readonly withSettings?: (settings: Scenario['config']) => RandomTests;
+  /** Starts new servers during a test, if the protocol allows that. */
+  withNewServers?: (test: RandomTest, seed: number) => RandomTest;
   /** What clients check at the end of each test. Users' own protocols have none. */
   audit?: Audit;
   /** Without it, `fuzz --deep` refuses the protocol. */

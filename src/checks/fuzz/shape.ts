@@ -41,6 +41,8 @@ export interface Shape {
   readonly settings?: { readonly [key: string]: Plain };
   /** Spreads each cluster over random sites, which also fail. The protocol must take sites. */
   readonly sites?: true;
+  /** Starts new servers during each run, and makes members of them. The tests must have `withNewServers`. */
+  readonly newServers?: true;
   /** Sorted by time. Faults and client requests start after it ends. */
   readonly plan?: readonly Planned[];
 }
@@ -49,7 +51,8 @@ export function shaped(plugin: ProtocolPlugin, randomTests: RandomTests, shape: 
   const { faults, every, plan = [] } = shape;
   return (seed, off) => {
     const own = fitting(plugin, randomTests, shape, seed, off);
-    const test = faults === undefined && every === undefined ? own : withFaults(plugin, own, seed, shape);
+    const faulty = faults === undefined && every === undefined ? own : withFaults(plugin, own, seed, shape);
+    const test = shape.newServers ? randomTests.withNewServers!(faulty, seed) : faulty;
     return after(plan, shape.sites ? inRandomSites(plugin.protocol, test, seed) : test);
   };
 }

@@ -132,7 +132,7 @@ export interface WriteStatus extends Pick<Statement, 'isWarning'> {
   readonly harm?: Pick<Statement, 'sequel'> & { readonly tell: (writes: readonly string[]) => Explained };
 }
 
-type CardOnly = 'join' | 'remove' | 'takeBackup' | 'post' | 'stopLoad';
+type CardOnly = 'force' | 'join' | 'remove' | 'takeBackup' | 'post' | 'stopLoad';
 
 export interface Suggestion {
   readonly kind: Exclude<ActionKind, CardOnly> | 'crash' | 'crashAndLose' | 'pause' | 'isolate';

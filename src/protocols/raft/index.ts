@@ -1,6 +1,7 @@
 /** The Raft plugin: the protocol with its view, strings, properties, rules and scenarios. */
 import { INTRODUCTION } from '#model/story/guide.ts';
 import { definePlugin } from '#model/plugin.ts';
+import { sentence } from '#model/sentence.ts';
 import { keysAtRiskOfRepeat, storeGuarantee } from '#protocols/shared/client/verify/guarantee.ts';
 import { spec } from '#protocols/shared/client/node/key-value.ts';
 import { timersOf } from '#protocols/shared/kit/view/timers.ts';
@@ -20,6 +21,7 @@ import { RAFT_RULES } from './verify/rules.ts';
 import { raftView } from './view/view.ts';
 import { raftStrings } from './strings/en.ts';
 import { RAFT_SCENARIOS } from './scenarios/scenarios.ts';
+import { NO_FORCED_CLUSTER } from './verify/forced-cluster.ts';
 import { raftReport } from './view/report.ts';
 import { raftSearch } from './verify/search.ts';
 import { unworkableSettings } from './verify/settings.ts';
@@ -58,7 +60,14 @@ export default definePlugin({
   assumptions: [
     sameInitialMembers(raft, ({ snapshot }) => snapshot.config.voters),
     possibleStart(raft, findContradiction),
+    NO_FORCED_CLUSTER,
   ],
+  lostWrites: ({ forced }, isAcknowledgedWrite) =>
+    forced.flatMap(({ node, missed }) =>
+      missed
+        .filter(isAcknowledgedWrite)
+        .map((op) => ({ op, why: sentence((language) => raftStrings[language].view.forcedWithout(node)) })),
+    ),
   diskModel: raftDiskModel,
   keysAtRiskOfRepeat,
   unworkableSettings,

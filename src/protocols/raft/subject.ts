@@ -8,18 +8,19 @@ export const subject: SubjectDescription = {
   picture: 'new-leader',
   groups: {
     basics: ['replication', 'snapshot'],
-    failures: ['figure-7', 'figure-8', 'different-members'],
+    failures: ['figure-7', 'figure-8', 'different-members', 'forced-recovery'],
     advanced: [
       'read-index',
       'lease',
       'lease-clock-skew',
       'single-server-change',
       'joint-consensus',
+      'replace-member',
       'leadership-transfer',
       'leader-leaves',
       'pre-vote-migration',
     ],
   },
   guarantees: ['leader-crash', 'reordered-append', 'minority-leader'],
-  limits: ['minority-leader', 'empty-disk', 'different-members', null, null, null, null, null, null],
+  limits: ['minority-leader', 'empty-disk', 'different-members', 'forced-recovery', null, null, null, null, null, null],
 };

@@ -3,7 +3,8 @@ import type { Concluded } from '#app/narration/rounds/conclusion/conclude.ts';
 import { outcomeAt } from '#app/narration/verdicts/outcome-at.ts';
 import type { Branch } from '#app/run/branch.ts';
 import { items } from '#base/sequence.ts';
-import { lostWrites } from '#checks/lost-writes.ts';
+import { lostWrites, observedLosses } from '#checks/lost-writes.ts';
+import { serversIn } from '#model/servers.ts';
 import { TWO_HOLDERS } from '#protocols/shared/locks/story/holders.ts';
 import type { LockObserved } from '#protocols/shared/locks/verify/observed.ts';
 
@@ -27,8 +28,8 @@ export function hiddenHarms(branch: Branch, { conclusion, topics }: Concluded): 
   const showsBlockage = visible.some(({ rank }) => rank === 'blocked');
 
   const losses = [
-    ...lostWrites(writes[event]!, scenario.servers, world),
-    ...(plugin.lostWrites?.(observed) ?? []).map(({ op }) => op),
+    ...lostWrites(writes[event]!, serversIn(world, scenario), world),
+    ...observedLosses(plugin, observed, histories[event]!).map(({ op }) => op),
     ...results.flatMap(({ name, failure }) => (failure !== null && LOSS_PROPERTIES.includes(name) ? [name] : [])),
   ];
   const hadTwoHolders =

@@ -13,6 +13,7 @@ export interface Stage {
   readonly isDeep: boolean;
   readonly settings?: Scenario['config'];
   readonly sites?: true;
+  readonly newServers?: true;
 }
 
 interface SoakFailure {
@@ -27,16 +28,21 @@ interface SoakedSeed {
 }
 
 export async function listStages(plugin: ProtocolPlugin): Promise<readonly Stage[]> {
-  const hasDeep = (await plugin.randomTests()).deep !== undefined;
-  const stages = (hasDeep ? [false, true] : [false]).map((isDeep): Stage => ({ isDeep }));
+  const { deep, withNewServers } = await plugin.randomTests();
+  const stages = (deep !== undefined ? [false, true] : [false]).map((isDeep): Stage => ({ isDeep }));
   const settings = PINNED_SETTINGS[plugin.protocol.name];
   const pinned = settings === undefined ? [] : stages.map((stage) => ({ ...stage, settings }));
-  return [...stages, ...pinned, ...(plugin.protocol.takesSites ? [{ isDeep: false, sites: true } as const] : [])];
+  return [
+    ...stages,
+    ...pinned,
+    ...(withNewServers === undefined ? [] : [{ isDeep: false, newServers: true } as const]),
+    ...(plugin.protocol.takesSites ? [{ isDeep: false, sites: true } as const] : []),
+  ];
 }
 
-function formatShape({ settings = {}, sites }: Stage): string {
+function formatShape({ settings = {}, sites, newServers }: Stage): string {
   const pinned = Object.entries(settings).map(([key, value]) => ` --set ${key}=${String(value)}`);
-  return (sites ? ' --sites' : '') + pinned.join('');
+  return (sites ? ' --sites' : '') + (newServers ? ' --new-servers' : '') + pinned.join('');
 }
 
 function soakSeed(plugin: ProtocolPlugin, tests: RandomTests, seed: number, stage: Stage): SoakedSeed {

@@ -17,7 +17,7 @@ export function isChangedBy(rule: RuleId, run: RunInput, event: Event): boolean 
   if (call === null || call.type === 'kill') return false;
   const { choice } = event.moment;
   const cut = 'cut' in choice! ? choice.cut : undefined;
-  const state = event.was.nodes[call.node]!.state as { readonly env: Env };
+  const state = event.was.nodes[call.node]?.state as { readonly env: Env };
   const resultWith = (off: readonly RuleId[]): string | null => {
     try {
       const [next, effects] =

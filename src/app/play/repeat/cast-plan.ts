@@ -14,7 +14,7 @@ import { nodesOf } from '#model/choice-nodes.ts';
 import { CATEGORY, LEADER, type Choice } from '#model/choice.ts';
 import { possibleNamesIn } from '#model/name-syntax.ts';
 import type { Millis } from '#model/protocol.ts';
-import { isPlacement } from '#model/servers.ts';
+import { isPlacement, withPlannedNodes } from '#model/servers.ts';
 import { printPlan } from '#model/text.ts';
 import type { Planned, Scenario } from '#model/trace.ts';
 import { LIMITS, type World } from '#model/world.ts';
@@ -84,9 +84,10 @@ export function withFollowingRepairs(original: Setup, other: Setup): Scenario {
 }
 
 /** An operator's command can name servers too. */
-export function namesServers(choice: Choice, { scenario }: Setup): boolean {
+export function namesServers(choice: Choice, { plugin, scenario }: Setup): boolean {
   const words = [...nodesOf(choice), ...(choice.type === 'request' ? possibleNamesIn(choice.command) : [])];
-  return words.some((word) => scenario.servers.includes(word));
+  const { servers } = withPlannedNodes(plugin.protocol, scenario);
+  return choice.type === 'server' || words.some((word) => servers.includes(word));
 }
 
 /**

@@ -9,7 +9,8 @@ import { CATEGORY, type Choice, type ChoiceOf } from '#model/choice.ts';
 import type { LinkId } from '#model/ids.ts';
 import { renameIn } from '#model/name-syntax.ts';
 import type { NodeId } from '#model/protocol.ts';
-import { serversIn } from '#model/servers.ts';
+import { freeServerName } from '#model/server-names.ts';
+import { serversIn, withCurrentNodes } from '#model/servers.ts';
 import { print } from '#model/text.ts';
 import { endsOf, linkId, type Packet } from '#model/world.ts';
 import { isMajority, leads, membersAmong, sideOf, type Cast } from './cast.ts';
@@ -30,6 +31,7 @@ export interface Casting {
 export function recast(choice: Choice, casting: Casting): Choice | Miss {
   const { from, to, cast } = casting;
   if ('packet' in choice) return recastMessage(choice, casting);
+  if (choice.type === 'server') return recastNewServer(choice, casting);
   const isolated = isolatedBy(choice, from);
   if (isolated !== undefined)
     return matchTargets([isolated], false, casting) ?? isolateNode(to.world, cast.partnerOf(isolated)!) ?? UNCHANGED;
@@ -48,6 +50,17 @@ export function recast(choice: Choice, casting: Casting): Choice | Miss {
 }
 
 const UNCHANGED: Miss = { kind: 'unchanged' };
+
+/** A larger cluster may already have a server with the new one's name. Later steps find it through the cast. */
+function recastNewServer({ node, to: place }: ChoiceOf<'server'>, casting: Casting): Choice {
+  const { to, cast } = casting;
+  const nodes = withCurrentNodes(to.scenario, to.world);
+  matchTargets([place], true, casting);
+  const neighbour =
+    cast.partnerOf(place) ??
+    (serversIn(casting.from.world, casting.from.scenario).includes(place) ? nodes.servers[0]! : place);
+  return { type: 'server', node: nodes.servers.includes(node) ? freeServerName(nodes, node) : node, to: neighbour };
+}
 
 /** Gives each server among `nodes` a partner, or says why it has none. A repair does not care who leads. */
 export function matchTargets(nodes: Nodes, isRepairing: boolean, casting: Casting): Miss | null {

@@ -174,8 +174,9 @@ function takeIn(tracks: Tracks, moment: Moment, was: World | null): void {
   for (const lane of tracks.lanes) {
     if (was !== null && world.nodes[lane.id] === was.nodes[lane.id]) continue;
     relook(tracks, lane, world);
-    if (!lane.client)
-      updateServerFaults(tracks.troubles, tracks.open.troubles, lane.id, world.nodes[lane.id]!, world.now);
+    const record = world.nodes[lane.id];
+    if (!lane.client && record !== undefined)
+      updateServerFaults(tracks.troubles, tracks.open.troubles, lane.id, record, world.now);
   }
   endArrows(tracks, moment);
   if (was === null || world.packets !== was.packets) beginArrows(tracks, world);

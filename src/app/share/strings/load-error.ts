@@ -10,6 +10,7 @@ import type { Sentence } from '#model/sentence.ts';
 export type LoadError =
   /** The input is not a lab link or file, or it was corrupted. */
   | { readonly kind: 'damaged'; readonly detail: Sentence }
+  | { readonly kind: 'no-new-servers' }
   | { readonly kind: 'too-large'; readonly limit: number }
   | { readonly kind: 'newer-version'; readonly version: number; readonly newest: number }
   | PluginError

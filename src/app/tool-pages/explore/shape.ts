@@ -17,6 +17,7 @@ export interface ShapeParts {
   readonly faults?: readonly FaultKind[] | undefined;
   readonly every?: Millis | undefined;
   readonly sites?: boolean | undefined;
+  readonly newServers?: boolean | undefined;
   /** Values may be strings, as on the command line. */
   readonly settings?: { readonly [key: string]: Plain } | undefined;
   /** Lines such as `300ms crash n3`. */
@@ -27,16 +28,19 @@ export interface ShapeParts {
 export function readShape(
   plugin: ProtocolPlugin,
   randomTests: RandomTests,
-  { faults = [], every, sites = false, settings = {}, plan = [] }: ShapeParts,
+  { faults = [], every, sites = false, newServers = false, settings = {}, plan = [] }: ShapeParts,
   isOld = false,
 ): { readonly shape: Shape | null; readonly example: Scenario; readonly loadErrors: readonly LoadError[] } {
   const loadErrors: LoadError[] = [];
   const fixed = pluginSettings(loadErrors, plugin, settings);
   if (sites) loadErrors.push(...findSiteErrors(plugin, fixed));
+  const addsServers = newServers && randomTests.withNewServers !== undefined;
+  if (newServers && !addsServers) loadErrors.push({ kind: 'no-new-servers' });
   const shape: Shape = {
     ...(faults.length === 0 ? {} : { faults }),
     ...(every === undefined ? {} : { every }),
     ...(sites && { sites }),
+    ...(addsServers && { newServers }),
     ...(Object.keys(fixed).length === 0 ? {} : { settings: fixed }),
   };
   // This cluster has the most nodes named in the plan, so any node that it lacks is missing from all clusters.

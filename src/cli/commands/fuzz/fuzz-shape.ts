@@ -1,4 +1,4 @@
-/** The flags that shape random tests: --faults, --every, --sites, --set and --plan. */
+/** The flags that shape random tests: --faults, --every, --sites, --new-servers, --set and --plan. */
 import { readShape } from '#app/tool-pages/explore/shape.ts';
 import { matchName } from '#base/names.ts';
 import { FAULT_KINDS, shaped, type FaultKind, type Shape } from '#checks/fuzz/shape.ts';
@@ -24,6 +24,7 @@ export const SHAPE_FLAGS = {
   },
   every: { value: 'TIME', usage: 'optional', about: 'the average time between faults, for example 200ms' },
   sites: { about: 'spreads each cluster over random sites, and crashes and cuts off whole sites too' },
+  'new-servers': { about: 'in Raft, starts new servers during each run, which join or replace members' },
   set: { ...SET_FLAG, about: 'pins a setting that would otherwise vary by seed (see: settings); repeatable' },
   plan: {
     value: PLAN_VALUE,
@@ -43,6 +44,7 @@ export async function shapeOf(context: Context, plugin: ProtocolPlugin, flags: F
     faults: flags.faults?.flatMap(splitList).map(faultNamed),
     every,
     sites: flags.sites,
+    newServers: flags['new-servers'],
     settings: settingsIn(plugin.protocol.settings, flags.set),
     plan: flags.plan === undefined ? undefined : planIn(context, flags.plan),
   });
@@ -67,11 +69,15 @@ function faultNamed(name: string): FaultKind {
 }
 
 /** Formats a shape as flags, with the plan on one line. */
-export function shapeText({ protocol }: ProtocolPlugin, { faults, every, sites, settings = {}, plan }: Shape): string {
+export function shapeText(
+  { protocol }: ProtocolPlugin,
+  { faults, every, sites, newServers, settings = {}, plan }: Shape,
+): string {
   return [
     ...(faults === undefined ? [] : [`--faults ${faults.toSorted().join()}`]),
     ...(every === undefined ? [] : [`--every ${every}ms`]),
     ...(sites ? ['--sites'] : []),
+    ...(newServers ? ['--new-servers'] : []),
     ...Object.entries(inLabUnits(protocol.settings, settings)).map(([key, value]) => `--set ${key}=${String(value)}`),
     ...(plan === undefined ? [] : [`--plan '${printPlan(plan).replaceAll('\n', '; ')}'`]),
   ].join(' ');

@@ -101,7 +101,9 @@ export const fuzz = defineCommand({
 type Flags = FlagValues<typeof FLAGS>;
 
 async function checkDeep(plugin: ProtocolPlugin, flags: Flags): Promise<void> {
-  const other = (['faults', 'every', 'sites', 'plan'] as const).find((flag) => flags[flag] !== undefined);
+  const other = (['faults', 'every', 'sites', 'new-servers', 'plan'] as const).find(
+    (flag) => flags[flag] !== undefined,
+  );
   if (other !== undefined) throw new BadInput(strings.deep.notWith(`--${other}`));
   if ((await plugin.randomTests()).deep === undefined) throw new BadInput(strings.deep.unsupported);
 }

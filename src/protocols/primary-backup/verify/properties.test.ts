@@ -112,7 +112,7 @@ test('a write that is lost with a disk is not blamed on the settings', () => {
     (known, moment, i) => plugin.observer.observe(known, moment, branch.moments[Math.max(0, i - 1)]!.world),
     plugin.observer.initial(branch.scenario),
   );
-  expect(plugin.lostWrites!(observed).map(({ why }) => why.en)).toEqual([
+  expect(plugin.lostWrites!(observed, () => true).map(({ why }) => why.en)).toEqual([
     expect.stringContaining('after n1 restarts with an empty disk'),
   ]);
 });

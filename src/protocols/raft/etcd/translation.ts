@@ -1,5 +1,6 @@
 /** Translates each step of a lab server into the events of etcd's specification. */
 import type { NodeId } from '#model/protocol.ts';
+import { FORCE_NEW_CLUSTER } from '#protocols/raft/node/force.ts';
 import { EMPTY_LOG, entryAt, lastIndex } from '#protocols/raft/node/log.ts';
 import { diskOf, latestOf, memoryOf, type RaftMoment, type RaftWorld } from '#protocols/raft/verify/records.ts';
 import type { NoteParams } from '#protocols/raft/node/notes.ts';
@@ -77,6 +78,7 @@ export class Translation {
     if (choice.type === 'crash') return;
     if (choice.type === 'restart') return this.restart(memoryOf(after), before.boots === 0);
     if (before.state === null) return;
+    if (choice.type === 'request' && choice.command.trim() === FORCE_NEW_CLUSTER) this.impossible = 'members';
     [this.known, this.received, this.answer, this.staged, this.reported] = [[], false, null, [], null];
     this.log = latestOf(after)?.log ?? EMPTY_LOG;
     const ignored = effects.some((effect) => effect.type === 'note' && effect.note === 'vote-ignored-leader-alive');

@@ -126,6 +126,8 @@ export const SERVER_NOTES = {
   'config-waits-own-term': notable(
     note<'client' | 'termStart' | 'commitIndex'>('Raft §4.1, erratum of 2015', 'config-after-own-commit'),
   ),
+  'forces-new-cluster': notable(note<'index' | 'term'>('Raft §4.1')),
+  'ignores-old-cluster': note<'from'>('Raft §4.1'),
   // Leadership transfer and shutdown
   'stop-waits-for-successor': note<never, MaybeTarget>('Raft §3.10'),
   stopped: notable(note<never, { leader: NodeId | null; waited: boolean }>('Raft §3.10')),

@@ -11,11 +11,6 @@ import { numberSetting } from './settings.ts';
 import type { Leading } from './state.ts';
 import { seekSuccessor, startTransfer } from './transfer.ts';
 
-/** True for a command that goes to the server itself rather than to a client. */
-export function isOperation(text: string): boolean {
-  return text.trim() === 'stop';
-}
-
 /** §3.10: a leader hands over before it shuts down, if there is another voter. Any other server stops at once. */
 export function onStop(turn: ServerTurn): void {
   const { state } = turn;

@@ -300,6 +300,17 @@ const CLAIMS: ScenarioExpectations<ScenarioId, Run> = {
     expect(['n1', 'n3'].map((id) => server(run, id))).toMatchObject(Array(2).fill({ role: 'leader', currentTerm: 1 }));
     expect(answers(run, 'c2')).toEqual(['get x → null']);
   },
+  'replace-member': (run) => {
+    expect(answers(run, 'c1')).toEqual(['put x 1 → null', 'remove n3 → null', 'add n4 → null', 'put y 2 → null']);
+    expect(notes(run, 'catch-up-round')).toMatchObject([{ node: 'n1', with: { nodes: ['n4'] } }]);
+    expect(notes(run, 'committed').at(-1)).toMatchObject({ with: { holders: ['n1', 'n4'] } });
+    expect(server(run, 'n4').configuration).toBe('n1,n2,n4');
+  },
+  'forced-recovery': (run) => {
+    expect(leader(run)).toEqual({ term: 2, node: 'n3' });
+    expect(answers(run, 'c1')).toEqual(['put x 1 → null', 'put x 2 → null', 'get x → 1']);
+    expect(run.observed.forced).toMatchObject([{ node: 'n3', missed: ['c1.2'] }]);
+  },
   'refused-append': (run) => {
     expect(notes(run, 'append-refused-too-short').every(({ node }) => node === 'n3')).toBe(true);
     expect(notes(run, 'steps-down-for-leader')[0]).toMatchObject({ node: 'n3', with: { leader: 'n1' } });

@@ -199,10 +199,22 @@ export function leaderLines(strings: RaftStoryStrings): RaftLines {
     'election-won': {
       name: names.elected,
       weight: 'result',
+      skip: (_, scene) => scene.also('forces-new-cluster') !== undefined,
       say: ({ votes, term }, group) =>
         strings.wins(group.node, tallyOf([...new Set(votes)], group), term, group.also('proposed') !== undefined),
       why: (_, group) => (group.also('proposed') === undefined ? undefined : strings.whyNoOp),
       quorum: ({ votes }, group) => tallyOf(votes, group),
+    },
+    'forces-new-cluster': {
+      name: names.force,
+      weight: 'result',
+      say: ({ term }, { node }) => strings.forces(node, term),
+    },
+    'ignores-old-cluster': {
+      name: names.force,
+      weight: 'step',
+      same: (_, { node }) => node,
+      say: (_, { nodes }) => strings.ignoresOldCluster(nodes),
     },
     'election-lost': {
       name: names.lost,

@@ -27,6 +27,8 @@ export const RAFT_MAIN_EVENTS: { readonly [scenario: string]: MainEvent } = {
   'new-voter-waits': ['note proposed n1 index=3', 'note append-accepted n3 matchIndex=3', 'broken LeaderInTime'],
   'joint-consensus': ['note proposed n1 index=4', 'note committed n1 index=4'],
   'bug-of-2015': ['note proposed n1 index=2', 'note committed n2', 'broken LeaderCompleteness'],
+  'replace-member': ['note proposed n1 index=3', 'note catch-up-round n1', 'note committed n1 index=4'],
+  'forced-recovery': ['reply c1.2 ok', 'note forces-new-cluster n3'],
   'leadership-transfer': 'note asks-for-votes n3',
   'leader-leaves': ['note election-won n3', 'down n1'],
   'lost-writes': ['note answered-before-sync n2', 'broken LeaderCompleteness'],

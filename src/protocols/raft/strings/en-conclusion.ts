@@ -22,6 +22,17 @@ const en = {
     `The membership change cannot commit: it needs ${need} of ${voters} voters, and ${does(missing, 'is', 'are')} out of reach.`,
   stuck: (nodes: Nodes, leader: NodeId) =>
     `${does(nodes, 'lacks entries that it', 'lack entries that they')} once acknowledged, and cannot catch up until ${leader} is replaced or sends a snapshot.`,
+  recovered: (survivor: NodeId) => `${survivor} forced a new cluster, which has every write acknowledged until then.`,
+  oldMustStayDown: 'If a majority of the old members returns, there will be two clusters.',
+  twoClusters: (survivor: NodeId) => `There are two clusters, because ${survivor} was forced to start a new one.`,
+  bothCommit: (old: Nodes, fresh: Nodes) =>
+    `The old one has ${nodeList(old)}, and the new one has ${nodeList(fresh)}. Each commits its own writes.`,
+  lostByForcing: (writes: Writes, survivor: NodeId) =>
+    `${writesDo(writes, 'was acknowledged, but is', 'were acknowledged, but are')} lost: ${survivor} forced a new cluster without ${writes.length === 1 ? 'it' : 'them'}.`,
+  missedBySurvivor: (writes: Writes, survivor: NodeId) =>
+    `${writesDo(writes)} lost, because ${survivor} forced a new cluster without ${writes.length === 1 ? 'it' : 'them'}`,
+  onlyInOld: (writes: Writes) => `${writesDo(writes)} committed only in the old cluster`,
+  onlyInNew: (writes: Writes) => `${writesDo(writes)} committed only in the new cluster`,
   loseEntry: 'Does the write still commit?',
   endDisruption: 'Does a leader last now?',
   unstable: (count: number) => `No leader lasts: new elections have deposed ${count} in a row.`,

@@ -93,6 +93,7 @@ const en = {
     readConfirmed: 'Read confirmed',
     snapshot: 'InstallSnapshot',
     transfer: 'Leadership transfer',
+    force: 'New cluster',
   },
   term: (term: number) => `term ${term}`,
   leader: 'the leader',
@@ -163,6 +164,9 @@ const en = {
     `${node} hears of term ${term}, stops being the leader and gives up its ${withWrites(from, to, writes)}.`,
   lacksQuorum: (node: NodeId, isJoint: boolean) =>
     `${node} has not heard from ${quorum(isJoint)} for too long, and stops being the leader.`,
+  forces: (node: NodeId, term: number) =>
+    `${node} is forced to start a new cluster. It is the only member, and becomes the leader of term ${term}.`,
+  ignoresOldCluster: (nodes: Nodes) => `${does(nodes, 'ignores', 'ignore')} messages from the old cluster.`,
   wasRemoved: (node: NodeId) => `${node} is no longer a member, so it stops being the leader.`,
   redirects: (node: NodeId, clients: Nodes, leader: NodeId | null) =>
     leader === null

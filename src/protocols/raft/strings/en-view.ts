@@ -11,6 +11,7 @@ export const voters = (now: readonly NodeId[], old: readonly NodeId[] | null) =>
 
 export const englishView = {
   none: '–',
+  forcedWithout: (node: NodeId) => `acknowledged, but ${node} forced a new cluster without it`,
   roles: {
     ...asTyped('follower', 'candidate', 'leader', 'learner', 'down'),
     preCandidate: 'pre-candidate',

@@ -40,6 +40,7 @@ const english: RaftStrings = {
     'no majority: nothing is committed until one is available again',
     'a server that restarts with an empty or older disk: committed entries can be lost, and the current leader does not resend entries that the server once acknowledged',
     'servers that start with different memberships, or send false messages',
+    'a forced new cluster (request n3 force-new-cluster): writes that the survivor missed are lost, and if the old majority returns, there are two clusters. etcd differs: it also drops the entries that the survivor had not seen committed, and its old members exit as removed',
     'adding an unreachable voter: a one-member etcd cluster accepts it and then stops taking writes; the lab cannot show this outage, because its leader refuses a server that does not catch up',
     'a leadership transfer that times out or loses its leader: it fails and is not repeated, although a target that was already told to start its election may still win. The target must first acknowledge a new entry, so with the default timeout, a link of 80 ms is already too slow',
     'a round trip that outlasts the election timeout, even on one server’s fast clock: candidates start again before their votes arrive',
@@ -50,7 +51,11 @@ const english: RaftStrings = {
   ...englishOptions,
   notes: englishNotes,
   properties: englishProperties,
-  conditions: { 'no-check-quorum': () => 'without CheckQuorum', 'no-pre-vote': () => 'without PreVote' },
+  conditions: {
+    'forced-cluster': (node) => `after ${node ?? 'a server'} is forced to start a new cluster`,
+    'no-check-quorum': () => 'without CheckQuorum',
+    'no-pre-vote': () => 'without PreVote',
+  },
   scenarios: scenarioTexts({
     'election-and-write': `An election and a write
     Three servers elect a leader, which copies x = 1 to a majority and then commits it.`,
@@ -102,6 +107,10 @@ const english: RaftStrings = {
     In the joint configuration, decisions need a majority of the three old voters and of the three new ones.`,
     'bug-of-2015': `The membership bug of 2015
     Two leaders change the membership before committing anything, and a committed entry is lost.`,
+    'replace-member': `A dead member is replaced
+    Server n3 is removed, and an empty n4 catches up and takes its place. No write fails, and the cluster survives another crash.`,
+    'forced-recovery': `A forced recovery loses a write
+    Server n3 forces a new cluster after n1 and n2 crash. It serves clients again, but without x = 2, which was acknowledged.`,
     'leadership-transfer': `Leadership transfer
     The leader tells n3 to start an election immediately, so there is no wait for an election timeout.`,
     'leader-leaves': `A leader hands over before it stops

@@ -13,6 +13,7 @@ import { leasesInChain, membersWithoutLeader } from './short-tests.ts';
 import { withLaggingServers } from '#protocols/shared/kit/verify/lagging-servers.ts';
 import { withRareCases, withRareSettings, type RareSettings } from '#protocols/shared/kit/verify/rare-cases.ts';
 import { raftAudit } from './audit.ts';
+import { withNewServers } from './new-servers.ts';
 
 const TESTS_BY_RULE: TestsByRule<RaftRule> = {
   'timer-reset-only-on-grant': coldStart,
@@ -73,6 +74,7 @@ function laggingTest(seed: number): RandomTest {
 
 export const raftTests: RandomTests = withRareCases(usualTest, { 0: laggingTest, 3: unusualTest, 4: laggingTest });
 raftTests.audit = raftAudit;
+raftTests.withNewServers = withNewServers;
 raftTests.deep = {
   faults: allFaults,
   // An early election timeout is a fast clock, which no lease tolerates.

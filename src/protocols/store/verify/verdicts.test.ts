@@ -165,7 +165,7 @@ describe('restores and deletions', () => {
     const observed = moments
       .slice(1)
       .reduce((last, moment, at) => observer.observe(last, moment, moments[at]!.world), observer.initial(scenario));
-    expect(plugin.lostWrites!(observed).map(({ op }) => op)).toEqual(lost);
+    expect(plugin.lostWrites!(observed, () => true).map(({ op }) => op)).toEqual(lost);
   });
 
   test('a restore that undoes nothing loses nothing, and excuses no later stale read', () => {

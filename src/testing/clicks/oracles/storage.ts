@@ -98,7 +98,10 @@ const CHECKS: readonly Check[] = [
   [/(?<count>without) sending any chunk/g, (run) => [sentIn(run, 'WriteCopies').length]],
   [/rebuilt (?<count>\d+) cop/g, ({ moments }) => [moments.flatMap((one) => claims(one, 'rebuilds-copy')).length]],
   [/recovered (?<count>\d+) row/g, (run) => [rowsRecovered(run)]],
-  [/database has lost (?<count>\d+)/g, (run) => [run.leg.branch.plugin.lostWrites!(observedAt(run)).length]],
+  [
+    /database has lost (?<count>\d+)/g,
+    (run) => [run.leg.branch.plugin.lostWrites!(observedAt(run), () => true).length],
+  ],
 ];
 
 function untruePhrasesIn(run: Run): readonly string[] {

@@ -84,6 +84,7 @@ const COMMON: readonly (readonly [FaultId, ComponentType<{ readonly size: number
   ['request', Send, false],
   ['join', CirclePlus, false],
   ['remove', CircleMinus, false],
+  ['replace', CirclePlus, false],
   ['deliver', Send, false],
   ['cutBoth', Scissors, true],
   ['mend', Link, false],
@@ -105,8 +106,9 @@ export function FaultButtons({ target, children }: { readonly target: FaultTarge
   const { keys, language } = useLabState(({ preferences, language }) => ({ keys: preferences.keys, language }));
   // The protocol's own requests take the place of the request dialog.
   const hasActions = faults.some(({ does }) => 'action' in does);
-  const common = COMMON.filter(([id]) => id !== 'request' || !hasActions).flatMap(([id, Icon, isFault]) =>
-    faults.filter((fault) => fault.id === id).map((fault) => ({ fault, Icon, isFault })),
+  const isDown = faults.some(({ id }) => id === 'restart');
+  const common = COMMON.filter(([id]) => (id === 'request' ? !hasActions : id !== 'replace' || isDown)).flatMap(
+    ([id, Icon, isFault]) => faults.filter((fault) => fault.id === id).map((fault) => ({ fault, Icon, isFault })),
   );
   const others = faults.filter((fault) => !common.some((one) => one.fault === fault));
   const act = (fault: Fault): void => {

@@ -65,7 +65,7 @@ test.each(idsOf(recovery))('recovery/%s concludes with the measured rows and los
   const { rows, rtoMs } = (recoveries as readonly { rows: {}; rtoMs: number | null }[]).at(-1)!;
   expect(said.includes(' recovered ')).toBe(rtoMs !== null);
   expect(count(/recovered (\d+) row/)).toBe(rtoMs === null ? 0 : Object.keys(rows).length);
-  expect(count(/lost (\d+) acknowledged/)).toBe(recovery.lostWrites!(observed).length);
+  expect(count(/lost (\d+) acknowledged/)).toBe(recovery.lostWrites!(observed, () => true).length);
 });
 
 test.each([

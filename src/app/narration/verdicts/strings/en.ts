@@ -66,7 +66,7 @@ const en = {
     timed: 'It depends on timing, which the model checker does not simulate.',
     'no-history': 'The model checker keeps no history of the clients’ operations. Random tests do.',
   },
-  lostWrite: (op: string) => `The write ${op} was acknowledged, but no server has its value.`,
+  lostWrite: (op: string) => `The write ${op} was acknowledged, but the cluster no longer has its value.`,
   failures,
   conditions,
 };

@@ -13,6 +13,16 @@ export const table = translate<typeof raftConclusionStrings>('raft-conclusion', 
   stalledChange: (need, voters, missing) =>
     zh`成员变更无法提交：它需要 ${voters} 个投票成员中的 ${need} 个，而 ${nodeList(missing)} 不可达。`,
   stuck: (nodes, leader) => zh`${nodeList(nodes)} 缺少曾经确认过的条目，在 ${leader} 被取代或发来快照之前无法追上。`,
+  recovered: (survivor) => zh`${survivor} 强制组建了新集群，此前确认过的写入都还在。`,
+  oldMustStayDown: '如果旧成员中的多数派恢复，就会出现两个集群。',
+  twoClusters: (survivor) => zh`现在有两个集群，因为 ${survivor} 强制组建了新集群。`,
+  bothCommit: (old, fresh) => zh`旧集群有 ${nodeList(old)}，新集群有 ${nodeList(fresh)}，它们各自提交写入。`,
+  lostByForcing: (writes, survivor) =>
+    zh`${writeList(writes)} 已得到确认，却丢失了：${survivor} 强制组建新集群时缺少这些数据。`,
+  missedBySurvivor: (writes, survivor) =>
+    zh`${writeList(writes)} 丢失了，因为 ${survivor} 强制组建新集群时缺少这些数据`,
+  onlyInOld: (writes) => zh`${writeList(writes)} 只在旧集群中提交了`,
+  onlyInNew: (writes) => zh`${writeList(writes)} 只在新集群中提交了`,
   loseEntry: '这次写入还能提交吗？',
   endDisruption: 'Leader 能稳定下来吗？',
   unstable: (count) => zh`Leader 无法稳定：新的选举已连续 ${count} 次迫使 Leader 退位。`,

@@ -82,6 +82,7 @@ export const table = translate<typeof raftStoryStrings>('raftStory', {
     readConfirmed: '读取已确认',
     snapshot: 'InstallSnapshot',
     transfer: 'Leader 转移',
+    force: '新集群',
   },
   term: (term) => `任期 ${term}`,
   leader: 'Leader',
@@ -127,6 +128,8 @@ export const table = translate<typeof raftStoryStrings>('raftStory', {
   dropsEntries: (node, term, from, to, writes) =>
     zh`${node} 得知任期已增大到 ${term}，于是退位，并丢弃自己的${withWrites(from, to, writes)}。`,
   lacksQuorum: (node, isJoint) => zh`${node} 太久没有${isJoint ? '同时' : ''}收到${quorum(isJoint)}的消息，于是退位。`,
+  forces: (node, term) => zh`${node} 强制组建新集群。它是唯一的成员，并成为任期 ${term} 的 Leader。`,
+  ignoresOldCluster: (nodes) => zh`${nodeList(nodes)} 忽略来自旧集群的消息。`,
   wasRemoved: (node) => zh`${node} 不再是成员，于是退位。`,
   redirects: (node, clients, leader) =>
     leader === null

@@ -1,6 +1,7 @@
 /** The texts that protocols which use Raft as their log share with Raft's own table. */
 import { asTyped } from '#translations/texts.ts';
 import { clientChinese } from '#translations/zh-Hans/protocols/shared/client/zh-client.ts';
+import { zh } from '#translations/zh-Hans/zh-text.ts';
 import { chineseNotes } from './zh-notes.ts';
 import { chineseOptions } from './zh-options.ts';
 import { chineseProperties } from './zh-properties.ts';
@@ -13,7 +14,11 @@ export const raftChinese = {
   settings: chineseOptions.settings,
   notes: chineseNotes,
   properties: chineseProperties,
-  conditions: { 'no-check-quorum': () => '未开启 CheckQuorum 时', 'no-pre-vote': () => '未开启 PreVote 时' },
+  conditions: {
+    'forced-cluster': (node: string | null) => zh`在 ${node ?? '某个节点'} 强制组建新集群之后`,
+    'no-check-quorum': () => '未开启 CheckQuorum 时',
+    'no-pre-vote': () => '未开启 PreVote 时',
+  },
   values: {
     ...asTyped('log', 'read-index', 'lease', 'local', 'redirect', 'forward'),
     entries: '条',

@@ -51,6 +51,10 @@ export const chineseScenarios = scenarioTexts({
     在联合配置下，做决定既需要 3 个旧投票成员中的多数派，也需要 3 个新投票成员中的多数派。`,
   'bug-of-2015': `2015 年的成员变更缺陷
     两任 Leader 都还没提交任何条目就变更成员，结果丢失了一个已提交的条目。`,
+  'replace-member': `替换已宕机的成员
+    移除 n3 后，空节点 n4 追上日志并取代它。没有写入失败，集群还能再承受一次崩溃。`,
+  'forced-recovery': `强制恢复丢失了一次写入
+    n1 和 n2 崩溃后，n3 强制组建新集群。它恢复了服务，但已确认的 x = 2 丢失了。`,
   'leadership-transfer': `Leader 转移
     Leader 通知 n3 立即发起选举，因此不必等待选举超时。`,
   'leader-leaves': `Leader 先交接再停机

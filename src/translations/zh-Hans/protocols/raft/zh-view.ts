@@ -9,6 +9,7 @@ export const voters = (now: readonly NodeId[], old: readonly NodeId[] | null): s
 
 export const chineseView = {
   none: '–',
+  forcedWithout: (node) => zh`已得到确认，但 ${node} 强制组建新集群时缺少这次写入`,
   roles: {
     follower: 'Follower',
     candidate: 'Candidate',

@@ -76,6 +76,19 @@ const en = {
     slow: 'Half speed',
     fast: 'Double speed',
   },
+  server: {
+    addTitle: 'Add a server',
+    addText: 'It starts with an empty disk, and becomes a voter once it has caught up with the leader’s log.',
+    replaceTitle: (node: string) => `Replace ${node}`,
+    replaceText: (node: string) =>
+      `${node} is removed from the cluster, and a server with an empty disk takes its place.`,
+    name: 'Name of the new server',
+    site: 'Site',
+    noMajority:
+      'This change needs a majority, and too few members can be reached. Bring some back, or force a new cluster on a survivor.',
+    add: 'Add',
+    replace: 'Replace',
+  },
   delay: { title: (message: string) => `Delay ${message}`, by: 'By (ms)' },
   partition: {
     title: 'Partition the cluster',

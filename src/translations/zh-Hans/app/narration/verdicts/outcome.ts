@@ -37,7 +37,7 @@ export const table = translate<typeof outcomeStrings>('outcome', {
     timed: '此性质与时间有关，而模型检查器不模拟时间。',
     'no-history': '模型检查器不记录客户端的操作历史，随机测试才会记录。',
   },
-  lostWrite: (op) => zh`写请求 ${op} 已得到确认，但没有任何节点保存着它的值。`,
+  lostWrite: (op) => zh`写请求 ${op} 已得到确认，但集群中已没有它的值。`,
   failures: {
     linearizability: { what: '客户端得到的结果不满足线性一致性。', guarantee: '线性一致性' },
     durability: { what: '有已确认的写入丢失了。', guarantee: '持久性' },

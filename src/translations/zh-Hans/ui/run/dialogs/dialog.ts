@@ -63,6 +63,17 @@ export const table = translate<typeof dialogStrings>('dialog', {
     slow: '半速',
     fast: '两倍速',
   },
+  server: {
+    addTitle: '添加节点',
+    addText: '它以空磁盘启动，追上 Leader 的日志后成为投票成员。',
+    replaceTitle: (node) => zh`替换 ${node}`,
+    replaceText: (node) => zh`${node} 将从集群中移除，由一个空磁盘的节点取代。`,
+    name: '新节点的名称',
+    site: '站点',
+    noMajority: '这次变更需要多数派，但能联系上的成员太少。请先恢复一些成员，或在幸存节点上强制组建新集群。',
+    add: '添加',
+    replace: '替换',
+  },
   delay: { title: (message) => zh`延迟送达 ${message}`, by: '延迟（ms）' },
   partition: {
     title: '制造网络分区',
