@@ -130,6 +130,17 @@ test('a reload shows the file of its own tab, not the one that another tab saved
   expect(editorOf(lab).document.text).toBe('this tab');
 });
 
+test('a file that ran without being edited keeps its name after a reload', async () => {
+  const { lab } = await openTab();
+  openCodeFile(lab, 'mirror.ts', 'its code');
+  editorOf(lab).markRun('its code');
+  const reloaded = editorOf((await openTab()).lab);
+  reloaded.showSource('its code', '镜像');
+  expect(reloaded.document.fileName).toBe('mirror.ts');
+  reloaded.showSource('other code', 'Two Copies');
+  expect(reloaded.document.fileName).toBe('two-copies.ts');
+});
+
 test('any file can be copied to “Build Raft yourself”', async () => {
   const editor = await editorWith('renamed beyond recognition');
   editor.copyToTrack();

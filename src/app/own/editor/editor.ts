@@ -101,6 +101,12 @@ interface OpenFile {
   readonly ran: string | null;
 }
 
+/** The last file that ran in this tab without being saved. The run keeps its code, but not its name. */
+interface UnsavedFile {
+  readonly fileName: string;
+  readonly ran: string;
+}
+
 export class Editor {
   readonly lab: Lab;
   readonly store: StoreApi<EditorState> = createStore<EditorState>(() => ({
@@ -170,7 +176,8 @@ export class Editor {
   /** Shows the code of a link or a file. `title` is the protocol's name, if the code has run. */
   showSource(text: string, title: string | null = null): void {
     const words = title?.toLowerCase().match(/[a-z0-9]+/g) ?? [DEFAULT_NAME];
-    const fileName = `${words.join('-').slice(0, MAX_NAME_LENGTH)}.ts`;
+    const unsaved = draftsOf(this.lab).get<UnsavedFile>('unsaved file');
+    const fileName = unsaved?.ran === text ? unsaved.fileName : `${words.join('-').slice(0, MAX_NAME_LENGTH)}.ts`;
     this.show({ id: null, fileName, text, ran: title === null ? null : text, place: 'elsewhere' });
   }
 
@@ -274,8 +281,9 @@ export class Editor {
   }
 
   private rememberFile(): void {
-    const { id, ran } = this.document;
+    const { id, ran, fileName } = this.document;
     if (id !== null) draftsOf(this.lab).set('open file', { id, ran } satisfies OpenFile);
+    else if (ran !== null) draftsOf(this.lab).set('unsaved file', { fileName, ran } satisfies UnsavedFile);
   }
 
   /** Shows the open file as it is now stored. */

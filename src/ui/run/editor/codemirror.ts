@@ -5,7 +5,7 @@ import { javascript, javascriptLanguage } from '@codemirror/lang-javascript';
 import { bracketMatching, indentOnInput, syntaxHighlighting } from '@codemirror/language';
 import { setDiagnostics } from '@codemirror/lint';
 import { search, searchKeymap } from '@codemirror/search';
-import { Compartment, EditorState, type Extension, type Line } from '@codemirror/state';
+import { Compartment, EditorState, Transaction, type Extension, type Line } from '@codemirror/state';
 import {
   EditorView,
   highlightActiveLine,
@@ -104,7 +104,7 @@ export function editableState(doc: string, label: string, language: Language, ac
 
 const FROM_OTHER_TAB = 'other-tab';
 
-/** Applies the text that another tab has saved. Only the part that differs changes, so that the cursor stays. */
+/** Applies the text that another tab has saved. Only the part that differs changes, so that the cursor stays. Undo leaves it alone. */
 export function adoptText(view: EditorView, wanted: string): void {
   const [shown, text] = [view.state.doc.toString(), view.state.toText(wanted).toString()];
   if (shown === text) return;
@@ -113,7 +113,7 @@ export function adoptText(view: EditorView, wanted: string): void {
   while (from < shorter && shown[from] === text[from]) from += 1;
   while (from + tail < shorter && shown.at(-1 - tail) === text.at(-1 - tail)) tail += 1;
   const changes = { from, to: shown.length - tail, insert: text.slice(from, text.length - tail) };
-  view.dispatch({ changes, userEvent: FROM_OTHER_TAB });
+  view.dispatch({ changes, userEvent: FROM_OTHER_TAB, annotations: Transaction.addToHistory.of(false) });
 }
 
 function lineAt({ state: { doc } }: EditorView, line: number): Line {
