@@ -151,3 +151,14 @@ test('a bad initial value is not blamed on the history, and its problem goes whe
   dismissInitialProblem(lab);
   expect(historyOf(lab).getState()).toMatchObject({ problem: null, opened: { initial: '' } });
 });
+
+test('the browser asks before a reload would lose a history that is too large to store', async () => {
+  const { events } = stubStorage();
+  onTestFinished(() => void vi.unstubAllGlobals());
+  const mayReload = (): boolean => events.dispatchEvent(new Event('beforeunload', { cancelable: true }));
+  const own = newLab();
+  await showHistory(own, FINE.padEnd(1_000_001), 'large.edn');
+  expect(mayReload()).toBe(false);
+  closeHistory(own);
+  expect(mayReload()).toBe(true);
+});

@@ -41,7 +41,7 @@ const empty = (): HistoryState => ({
 
 /** Shows a file as a history. Errors appear on the same page, and the current run is not affected. */
 export async function showHistory(lab: Lab, text: string, name: string, question: HistoryQuestion = {}): Promise<void> {
-  draftsOf(lab).set('history', { text, name });
+  draftsOf(lab).setPasted('history', { text, name });
   draftsOf(lab).set('history question', question);
   historyOf(lab).setState({ name, progress: { part: 'reading', share: 0 }, opened: null, bands: [], problem: null });
   lab.openDialog({ type: 'history' });
@@ -60,7 +60,7 @@ export async function restoreHistory(lab: Lab): Promise<void> {
 export function closeHistory(lab: Lab): void {
   historyOf(lab).getState().work.abort();
   historyOf(lab).setState(empty());
-  draftsOf(lab).set('history', null);
+  draftsOf(lab).setPasted('history', null);
 }
 
 /** Checks the same history with a different model, consistency level or budget. */

@@ -21,3 +21,14 @@ test('a reload opens the same log with the same expression, unless it was closed
   await restoreTrace(afterClosing);
   expect(traceOf(afterClosing).getState().files).toEqual([]);
 });
+
+test('the browser asks before a reload would lose a log that is too large to store', async () => {
+  const { events } = stubStorage();
+  onTestFinished(() => void vi.unstubAllGlobals());
+  const mayReload = (): boolean => events.dispatchEvent(new Event('beforeunload', { cancelable: true }));
+  const lab = await loadPage();
+  await showTrace(lab, [{ path: 'large.log', text: 'a line\n'.padStart(1_001).repeat(1_000) }]);
+  expect(mayReload()).toBe(false);
+  closeTrace(lab);
+  expect(mayReload()).toBe(true);
+});

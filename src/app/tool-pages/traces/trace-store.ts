@@ -45,7 +45,7 @@ export async function showTrace(
   notes: readonly TraceNote[] = [],
   expressions: Expressions | null = null,
 ): Promise<void> {
-  draftsOf(lab).set('trace', null);
+  draftsOf(lab).setPasted('trace', null);
   traceOf(lab).setState({ files, notes, reading: null });
   lab.openDialog({ type: 'trace' });
   await read(lab, expressions);
@@ -62,7 +62,7 @@ export async function restoreTrace(lab: Lab): Promise<void> {
 export function closeTrace(lab: Lab): void {
   traceOf(lab).getState().work.abort();
   traceOf(lab).setState(empty());
-  draftsOf(lab).set('trace', null);
+  draftsOf(lab).setPasted('trace', null);
 }
 
 /** Parses the same files with different regular expressions. */
@@ -80,6 +80,6 @@ async function read(lab: Lab, expressions: Expressions | null): Promise<void> {
   const answer = await readInWorker(files, expressions, work.signal);
   if (answer === null) return;
   // Only now, so that a reload escapes from an expression that never finishes.
-  draftsOf(lab).set('trace', { files, notes, expressions } satisfies KeptTrace);
+  draftsOf(lab).setPasted('trace', { files, notes, expressions } satisfies KeptTrace);
   trace.setState({ ...answer, working: false });
 }
