@@ -167,7 +167,7 @@ describe('adding a server', () => {
     expect(join.does).toMatchObject({ action: { choices } });
     perform(lab, join);
     await lab.screen.queue(async () => {});
-    await stepUntil(lab, () => next() === 'changing');
+    expect(next(), 'while the request is in flight').toBe('changing');
     await stepUntil(lab, () => next() !== 'changing');
     expect(next()).toEqual({ node: 'n7' });
   });
