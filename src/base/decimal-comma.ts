@@ -5,3 +5,8 @@
 export function withDecimalPoint(text: string): string {
   return /^\s*[1-9]\d{0,2},\d{3}(?!\d)/.test(text) ? text : text.replace(/^(\s*\d*),(?=\d[^,.]*$)/, '$1.');
 }
+
+/** Turns `1,000` into `1000`. Use it only for whole numbers, in which a comma cannot begin a fraction. */
+export function withoutThousands(text: string): string {
+  return /^\s*[1-9]\d{0,2}(,\d{3})+\s*$/.test(text) ? text.replaceAll(',', '') : text;
+}

@@ -11,9 +11,12 @@ function render(text: string, id = 'all-or-nothing'): string {
   return renderToStaticMarkup(createElement(SentenceAt, props));
 }
 
-test.each(['cart = milk+eggs', 'x = 1.5', 'x = dark-red'])('the whole of %s is highlighted', (write) => {
-  expect(render(`It writes ${write}.`)).toContain(`>${write}</span>.`);
-});
+test.each(['cart = milk+eggs', 'x = 1.5', 'x = dark-red', 'my-key = 1', 'user-42 = 1', 'user:1 = a'])(
+  'the whole of %s is highlighted',
+  (write) => {
+    expect(render(`It writes ${write}.`)).toContain(`>${write}</span>.`);
+  },
+);
 
 test('a server has no colour if it could be that of another client’s transaction', () => {
   expect(render('n2 waited.')).toContain('color');

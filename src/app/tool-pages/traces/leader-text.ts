@@ -113,8 +113,13 @@ export function tellLeadership(execution: Execution, leadership: Leadership, lan
   };
 }
 
-function writerOf({ execution, leadership }: Context, event: number): string {
-  return leadership.servers[execution.events[event]!.lane]!;
+/** A bare number, such as ZooKeeper's `myid`, would read as a count. */
+function nameOf({ strings }: Context, server: string): string {
+  return /^\d+$/.test(server) ? strings.server(server) : server;
+}
+
+function writerOf(context: Context, event: number): string {
+  return nameOf(context, context.leadership.servers[context.execution.events[event]!.lane]!);
 }
 
 function isCoarse(clock: LogClock, { event, to }: Span): boolean {
@@ -142,12 +147,10 @@ function tellStatement(context: Context, one: LeaderStatement): string {
   if (one.kind === 'step-down' || one.kind === 'exit') return strings.stepDown(tellCause(context, one));
   const term = one.term === null ? null : strings.term(leadership.system, one.term);
   if (one.kind === 'same-term') return strings.sameTerm(term!);
-  if (one.kind === 'reported') {
-    const isNumber = leadership.system === 'zookeeper' && /^\d+$/.test(one.leader ?? '');
-    return strings.reported(writer, isNumber ? strings.server(one.leader!) : one.leader, term);
-  }
-  if (one.kind === 'earlier-leader') return strings.earlierLeader(one.leader!, term);
-  return one.kind === 'elected' ? strings.elected(one.leader!, term) : strings.noQuorum(one.leader!);
+  const leader = one.leader === null ? null : nameOf(context, one.leader);
+  if (one.kind === 'reported') return strings.reported(writer, leader, term);
+  if (one.kind === 'earlier-leader') return strings.earlierLeader(leader!, term);
+  return one.kind === 'elected' ? strings.elected(leader!, term) : strings.noQuorum(leader!);
 }
 
 function tellCause(context: Context, one: Extract<LeaderStatement, { cause: string }>): string {

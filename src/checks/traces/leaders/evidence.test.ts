@@ -75,7 +75,7 @@ describe('a missing line is not evidence', () => {
       '09:00:01 INFO: 3 became follower at term 2',
       '09:00:20 INFO: 3 became pre-candidate at term 2',
     );
-    expect(tell(text).slice(1)).toEqual(['1 became leader in term 2.', '3 entered an election.']);
+    expect(tell(text).slice(1)).toEqual(['Server 1 became leader in term 2.', 'Server 3 entered an election.']);
   });
 });
 

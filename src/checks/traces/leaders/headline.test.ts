@@ -47,7 +47,7 @@ test('the longest gap has an upper limit only if every gap has one', () => {
 test('a ZooKeeper follower’s votes show every election and its winner', () => {
   const { elections, leaders, texts } = tell([zookeeper[0]!]);
   expect([elections, leaders]).toEqual(['The logs show 3 elections.', ['3', '2', '3']]);
-  expect(texts[1]).toBe('n1 followed server 3 in epoch 1. No line was found in which that leader won.');
+  expect(texts[1]).toBe('n1 followed Server 3 in epoch 1. No line was found in which that leader won.');
 });
 
 test('the votes are also read in the format of ZooKeeper 3.4 and 3.5', () => {

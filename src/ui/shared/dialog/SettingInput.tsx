@@ -5,6 +5,7 @@ import type { Plain, Setting } from '#model/protocol.ts';
 import { allowsFractions } from '#model/setting-value.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { Select } from '#ui/shared/theme/Select.tsx';
+import { withoutThousands } from '#base/decimal-comma.ts';
 import { NumberInput, ValidNumberInput } from './NumberInput.tsx';
 import { TextInput } from './TextInput.tsx';
 
@@ -37,12 +38,13 @@ export function SettingInput({ setting, value, change, inWords, reports, textPro
     );
   if (reports === 'enter') {
     const inputMode = setting.kind === 'number' ? 'decimal' : 'text';
+    const isWhole = setting.kind === 'number' && !allowsFractions(setting);
     return (
       <TextInput
         {...names}
         {...textProps}
         initial={text}
-        commit={change}
+        commit={(typed) => change(isWhole ? withoutThousands(typed) : typed)}
         inputMode={inputMode}
         spellCheck={false}
         autoCapitalize="off"

@@ -25,7 +25,7 @@ const en = {
     if (least === null) return most === null ? 'an unknown time' : `up to ${most}`;
     return most === null || most === least ? `${least} or more` : `between ${least} and ${most}`;
   },
-  server: (id: string) => `server ${id}`,
+  server: (id: string) => `Server ${id}`,
   elections: (count: number, isMinimum: boolean) =>
     `The logs show ${isMinimum ? 'at least ' : ''}${count === 0 ? 'no successful election' : groupedQuantity(count, 'election')}.`,
   noElection: 'The logs show a leader, but not its election.',
