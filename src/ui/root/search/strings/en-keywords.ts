@@ -25,7 +25,7 @@ export const keywords: { readonly [id: string]: string | undefined } = {
   'scenario:raft/single-server-change': 'membership change, add a node to the cluster, remove a node',
   'scenario:raft/lost-writes': 'fsync, data loss, acknowledged write is lost, power failure',
   'scenario:raft/empty-disk': 'restore a Raft server from a backup',
-  'scenario:raft/replace-member': 'replace a failed server',
+  'scenario:raft/replace-member': 'replace a member, replace a failed server',
   'scenario:raft/forced-recovery': 'force-new-cluster, recover from quorum loss',
   'scenario:raft/leadership-transfer': 'rolling restart, upgrade, graceful shutdown',
   'scenario:three-phase/false-suspicion': 'failure detector, slow or dead',

@@ -20,7 +20,7 @@ export const keywords = {
   'scenario:raft/single-server-change': '成员变更, 集群扩容, 添加节点, 移除节点, 一次添加两个节点',
   'scenario:raft/lost-writes': '刷盘, 数据丢失, 已确认的写入丢失, 断电',
   'scenario:raft/empty-disk': '从备份恢复 Raft 节点',
-  'scenario:raft/replace-member': '替换故障节点',
+  'scenario:raft/replace-member': '替换成员, 替换故障节点',
   'scenario:raft/forced-recovery': 'force-new-cluster, 多数派丢失后恢复',
   'scenario:raft/leadership-transfer': '滚动重启, 滚动升级, 优雅停机, 把 Leader 转移到另一个节点',
   'scenario:three-phase/false-suspicion': '故障检测, 慢还是挂了, 误判',
