@@ -38,11 +38,13 @@ for (const [story, rounds] of [
   test(`the default picture of ${story} matches the screen`, async ({ lab, page }) => {
     await openStory(lab, story, rounds);
     const sentence = await lab.sentence.innerText();
+    const [, ms] = /Round \d+ · (\d+)\sms/.exec(await lab.narration.innerText())!;
     const dialog = await openDialog(lab);
     await expect(dialog).toContainText('There is no QR code');
     const svg = await saveSvg(dialog);
     const { words } = await readTexts(page, svg);
     expect(words).toContain(sentence);
+    expect(words).toContain(` · ${(Number(ms) / 1_000).toFixed(3)} s`);
     expect(words.includes('Filled entries are committed.')).toBe(/^(raft|zab)/.test(story));
     expect(/n1: voted tea|n3: \d+ keys · x = 1/.test(words), words).toBe(/^(paxos|ring)/.test(story));
     expect(svg).not.toMatch(/127\.0\.0\.1|Scan the code|pathLength|dominant-baseline="central/);

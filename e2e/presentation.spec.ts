@@ -85,7 +85,11 @@ test('a presentation has the words of the normal stage, in larger type', async (
   await expect(lab.sentence).toBeVisible();
   for (let round = 1; round <= 5; round++) await lab.goOn();
   const words = lab.cluster.locator('text');
-  const heightOfValue = async (): Promise<number> => (await words.getByText('propose tea').boundingBox())!.height;
+  // A text's box is rounded to whole pixels, so this takes the size at which it is drawn.
+  const heightOfValue = (): Promise<number> =>
+    words
+      .getByText('propose tea')
+      .evaluate((text: SVGTextElement) => parseFloat(getComputedStyle(text).fontSize) * text.getScreenCTM()!.d);
   await expect(words.getByText('Promise', { exact: true }).first()).toBeVisible();
   const [normal, height] = [await words.allTextContents(), await heightOfValue()];
   await page.keyboard.press('z');

@@ -9,10 +9,14 @@ import { controllerOf } from '#app/play/stepping/controller.ts';
 /** True until the field, which may still be loading, has taken the focus. */
 export const fieldWantsFocus = createStore<boolean>(() => false);
 
-export function addRemark(lab: Lab): void {
-  if (!controllerOf(lab).can.remark)
-    return lab.showProblem((language) => ({ kind: 'choice', ...remarkStrings[language].unavailable }));
+/** Returns whether the field will take the focus. */
+export function addRemark(lab: Lab): boolean {
+  if (!controllerOf(lab).can.remark) {
+    lab.showProblem((language) => ({ kind: 'choice', ...remarkStrings[language].unavailable }));
+    return false;
+  }
   startWriting(lab);
   if (relatedRun(lab) === null) addRun(lab);
   fieldWantsFocus.setState(runOnScreen(lab) !== null, true);
+  return fieldWantsFocus.getState();
 }

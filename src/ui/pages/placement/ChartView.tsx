@@ -10,6 +10,7 @@ import { useReducedMotion } from '#ui/run/stage/motion.ts';
 import { useStrings } from '#ui/shared/use-lab.ts';
 import { PlacementChart } from './chart.ts';
 import styles from './placement.module.css';
+import { badgeOf } from './results.ts';
 import { placementViewStrings, type PlacementViewStrings } from './strings/en.ts';
 
 export function ChartView({
@@ -36,21 +37,19 @@ export function ChartView({
         role="img"
         aria-label={strings.picture(name, shapeText(stats, strings), stats.members.length, stats.owners.length)}
       />
-      {!stats.exercise && <Badge stats={stats} />}
+      <Badge stats={stats} />
       {pointed !== null && <Tip stats={stats} place={pointed.place} spot={pointed.spot} id={roster[pointed.place]!} />}
     </div>
   );
 }
 
-/** The share of the keys that moved, or else of those with the worst loss. */
-function Badge({ stats: { moves, loss, owners, figure } }: { readonly stats: PlacementStats }) {
-  const { percent, badges } = useStrings(placementViewStrings);
-  const worst = (['everyCopy', 'majority', 'someCopy'] as const).find((kind) => loss?.[kind]);
-  if (!moves && !worst) return null;
+function Badge({ stats }: { readonly stats: PlacementStats }) {
+  const badge = badgeOf(stats, useStrings(placementViewStrings));
+  if (badge === null) return null;
   return (
-    <p className={styles.badge} data-shape={figure.shape}>
-      <b>{percent(moves ? moves.share : loss![worst!] / owners.length)}</b>
-      <span>{badges[moves ? 'moved' : worst!]}</span>
+    <p className={styles.badge} data-shape={stats.figure.shape}>
+      <b>{badge[0]}</b>
+      <span>{badge[1]}</span>
     </p>
   );
 }

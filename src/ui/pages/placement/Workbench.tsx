@@ -37,6 +37,7 @@ import { Shares } from './Shares.tsx';
 import { Stage } from './Stage.tsx';
 import { StartOverForm } from './StartOverForm.tsx';
 import { placementViewStrings } from './strings/en.ts';
+import { usePresenterKeys } from './use-presenter-keys.ts';
 import { useWorkActions } from './use-work-actions.ts';
 
 export function Workbench({ title }: { readonly title: string }) {
@@ -66,6 +67,8 @@ function Parts({ title, refusal }: { readonly title: string; readonly refusal: s
   const language = useLabState((state) => state.language);
   const { plan, at, answer, panel, failed, problem, asking, standInKeys } = useStore(placement);
   const results = useMemo(() => (answer === null ? [] : listResults(answer, language)), [answer, language]);
+  const presenting = useLabState((state) => state.presenting);
+  usePresenterKeys(presenting);
   const isFull = at >= PLAN_LIMITS.changes;
   const error = failed === null ? problem && strings.badLink(problem) : strings.failed(failed);
   const notice = plan.keys === standInKeys ? strings.keys.missing : isFull ? strings.history.full : null;
@@ -85,6 +88,7 @@ function Parts({ title, refusal }: { readonly title: string; readonly refusal: s
   return (
     <ToolPage
       title={title}
+      isPresented={presenting}
       problem={error ?? notice}
       stage={<Stage results={results} isStale={isRefused} />}
       headline={

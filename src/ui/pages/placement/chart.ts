@@ -1,13 +1,11 @@
 /** The canvas of one placement. It is redrawn when something changes, and on every frame while keys are moving. */
 import type { Point } from '#base/geometry.ts';
 import type { PlacementStats } from '#placement/lab/stats.ts';
-import { onThemeChange, paletteOf, type Palette } from '#ui/shared/drawing/palette.ts';
-import { memberColour } from '#ui/shared/theme/placement-colours.ts';
+import { onThemeChange, paletteOf } from '#ui/shared/drawing/palette.ts';
 import { geometryOf, placeAt, type Geometry } from './geometry.ts';
 import { movingKeysOf, paintMovingKeys, type MovingKey } from './moving-keys.ts';
-import { paintExercise } from './paint-exercise.ts';
-import { paintFigure } from './paint-figure.ts';
-import { keyDots, paintCrosses, paintFollowed, pixelOf } from './paint-keys.ts';
+import { paintFollowed } from './paint-keys.ts';
+import { downOf, paintPlacement, paintsOf, type Paints } from './paint-placement.ts';
 import type { Sheet } from './sheet.ts';
 
 export interface Looks {
@@ -39,9 +37,9 @@ export class PlacementChart {
   private readonly canvas: HTMLCanvasElement;
   private readonly hooks: ChartHooks;
   private readonly ends: (() => void)[] = [];
-  private palette: Palette;
-  private colours: string[] = [];
-  private readonly inks = new Map<string, number>();
+  private paints: Paints;
+  /** How much the figure and its names are enlarged, which the style sheet says in `--enlargement`. */
+  private scale = 1;
   private refreshing: ReturnType<typeof setTimeout> | null = null;
   private stats: PlacementStats | null = null;
   private looks: Looks = { selected: -1, lit: false, moving: true };
@@ -52,15 +50,17 @@ export class PlacementChart {
 
   constructor(root: HTMLElement, canvas: HTMLCanvasElement, hooks: ChartHooks) {
     [this.root, this.canvas, this.hooks] = [root, canvas, hooks];
-    this.palette = paletteOf(root);
+    this.paints = paintsOf(paletteOf(root));
     const size = new ResizeObserver(() => this.refresh());
     size.observe(root);
     const at = (event: PointerEvent): Point => {
       const box = canvas.getBoundingClientRect();
       return { x: event.clientX - box.x, y: event.clientY - box.y };
     };
-    const place = (spot: Point): number =>
-      this.geometry === null || this.stats === null ? -1 : placeAt(this.geometry, this.stats, spot);
+    const place = ({ x, y }: Point): number =>
+      this.geometry === null || this.stats === null
+        ? -1
+        : placeAt(this.geometry, this.stats, { x: x / this.scale, y: y / this.scale });
     const onClick = (event: PointerEvent): void => this.hooks.tapped(place(at(event)));
     const onMove = (event: PointerEvent): void => {
       if (event.pointerType === 'mouse') this.hooks.pointed({ place: place(at(event)), spot: at(event) });
@@ -75,8 +75,7 @@ export class PlacementChart {
       () => canvas.removeEventListener('pointermove', onMove),
       () => canvas.removeEventListener('pointerleave', onLeave),
       onThemeChange(() => {
-        this.palette = paletteOf(root);
-        this.colours = [];
+        this.paints = paintsOf(paletteOf(root));
         this.refresh();
       }),
     );
@@ -117,7 +116,8 @@ export class PlacementChart {
     const { width, height } = this.root.getBoundingClientRect();
     if (stats === null || width < 10 || height < 10) return;
     const ratio = window.devicePixelRatio || 1;
-    this.geometry = geometryOf(width, height, stats);
+    this.scale = Number(getComputedStyle(this.root).getPropertyValue('--enlargement')) || 1;
+    this.geometry = geometryOf(width / this.scale, height / this.scale, stats);
     const [w, h] = [Math.ceil(width * ratio), Math.ceil(height * ratio)];
     if (this.canvas.width !== w || this.canvas.height !== h) [this.canvas.width, this.canvas.height] = [w, h];
     this.layer ??= new OffscreenCanvas(w, h);
@@ -126,12 +126,7 @@ export class PlacementChart {
     if (ctx === null) return;
     ctx.setTransform(1, 0, 0, 1, 0, 0);
     ctx.clearRect(0, 0, w, h);
-    const sheet = this.sheet(ctx);
-    if (!stats.exercise) ctx.putImageData(keyDots(sheet, ratio, this.looks.lit), 0, 0);
-    ctx.setTransform(ratio, 0, 0, ratio, 0, 0);
-    paintFigure(sheet);
-    if (stats.exercise) paintExercise(sheet, this.looks.lit);
-    else if (this.looks.lit) paintCrosses(sheet);
+    paintPlacement(this.sheet(ctx), ratio * this.scale, this.looks.lit);
     this.invalidate();
   }
 
@@ -140,23 +135,12 @@ export class PlacementChart {
       ctx,
       geometry: this.geometry!,
       stats: this.stats!,
-      palette: this.palette,
-      colour: this.colour,
-      ink: this.ink,
+      ...this.paints,
       font: getComputedStyle(this.root).fontFamily,
       selected: this.looks.selected,
-      down: new Set(this.stats!.places.filter((_, i) => !this.stats!.members[i]!.up)),
+      down: downOf(this.stats!),
     };
   }
-
-  private readonly colour = (place: number): string => (this.colours[place + 1] ??= this.palette(memberColour(place)));
-
-  private readonly ink = (place: number): number => {
-    const colour = this.colour(place);
-    const known = this.inks.get(colour) ?? pixelOf(colour);
-    this.inks.set(colour, known);
-    return known;
-  };
 
   private invalidate(): void {
     this.frame ??= requestAnimationFrame(() => {
@@ -169,7 +153,7 @@ export class PlacementChart {
     const ctx = this.canvas.getContext('2d');
     if (ctx === null || this.layer === null || this.stats === null) return;
     performance.mark('placement');
-    const ratio = window.devicePixelRatio || 1;
+    const ratio = (window.devicePixelRatio || 1) * this.scale;
     ctx.setTransform(1, 0, 0, 1, 0, 0);
     ctx.clearRect(0, 0, this.canvas.width, this.canvas.height);
     ctx.drawImage(this.layer, 0, 0);

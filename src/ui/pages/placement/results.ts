@@ -3,7 +3,7 @@ import type { Language } from '#model/language.ts';
 import { changesHealth, type Change } from '#placement/lab/plan.ts';
 import type { Answer, PlacementStats } from '#placement/lab/stats.ts';
 import { paneTitle } from './pane-title.ts';
-import { placementViewStrings } from './strings/en.ts';
+import { placementViewStrings, type PlacementViewStrings } from './strings/en.ts';
 
 export interface Result {
   readonly scheme: string;
@@ -37,6 +37,16 @@ export function findBaseline(
   if (first.change?.type === 'weigh' || first.change?.type === 'move') return null;
   const { modulo, moduloOfRunning } = placementViewStrings[language].numbers;
   return { title: changesHealth(first.change) ? moduloOfRunning : modulo, share: first.stats.moves.modulo };
+}
+
+/** The share of the keys that moved, or else of those with the worst loss, and the words for it. */
+export function badgeOf(
+  { moves, loss, owners, exercise }: PlacementStats,
+  { percent, badges }: PlacementViewStrings,
+): readonly [share: string, words: string] | null {
+  const worst = (['everyCopy', 'majority', 'someCopy'] as const).find((kind) => loss?.[kind]);
+  if (exercise || (!moves && !worst)) return null;
+  return [percent(moves ? moves.share : loss![worst!] / owners.length), badges[moves ? 'moved' : worst!]];
 }
 
 /** Whether some keys are requested more than once. */

@@ -20,7 +20,7 @@ import { focusSelection } from '#ui/run/stage/interaction/focus-selection.ts';
 import { hasKeyboard, joinKeyboard } from '#ui/shared/keyboard/keyboard-owner.ts';
 import { followFocus, reachedByPointer } from '#ui/shared/keyboard/reached.ts';
 import { timeCommands } from './time-commands.ts';
-import { keptForDialog } from '#ui/shared/keyboard/typed-ahead.ts';
+import { holdKey } from '#ui/shared/keyboard/typed-ahead.ts';
 import { TYPING } from '#ui/shared/keyboard/typing.ts';
 import { normaliseKey, singleKeyOf } from '#ui/shared/keyboard/layout.ts';
 
@@ -61,7 +61,6 @@ function bindKeys(lab: Lab, ownKeys: OwnKeys = []): () => void {
   for (const own of ownKeys) bind(own, own.enabled);
   const obey = (event: KeyboardEvent): void => {
     if (!(event instanceof KeyboardEvent)) return; // Autofill sends a keydown event without a key.
-    if (hasKeyboard(lab) && keptForDialog(lab, event)) return event.preventDefault();
     const active = activeLab(lab);
     const state = active.store.getState();
     // The selection's keys take precedence over commands. For example, Q sends a request to the selected node.
@@ -77,6 +76,7 @@ function bindKeys(lab: Lab, ownKeys: OwnKeys = []): () => void {
       if (matchKeybindingPress(pressed, parseKeybinding(shortcut)[0]!)) run(event);
   };
   const obeyFirst = (event: KeyboardEvent): void => {
+    if (!(event instanceof KeyboardEvent) || (hasKeyboard(lab) && holdKey(lab, event))) return;
     // A focused element handles letters and Shift itself, even if it is not selected, to crash a server or move a flag.
     const own = event.shiftKey || (event.key !== ' ' && event.key.length === 1);
     const marks = own && (event.target as Element).closest?.('[data-key]');

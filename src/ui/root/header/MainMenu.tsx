@@ -3,7 +3,7 @@ import { Ellipsis } from 'lucide-react';
 import { useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { MenuButton } from '#ui/shared/menus/MenuButton.tsx';
-import { commandOf, COMMANDS_WITHOUT_RUN, isOffered, menuSections } from '#ui/root/commands/commands.ts';
+import { commandOf, isOffered, menuSections, worksOnPage } from '#ui/root/commands/commands.ts';
 import { PreferenceItems } from '#ui/root/navigation/PreferenceItems.tsx';
 import { shellStrings } from '#ui/root/strings/en.ts';
 import { useControl } from '#ui/run/use-controller.ts';
@@ -35,11 +35,7 @@ export function MainMenu() {
 export function MenuSections() {
   const can = useControl((controller) => controller.can);
   const offered = useLabState((state) =>
-    menuSections
-      .flat()
-      .filter(
-        (command) => isOffered(command, state, can) && (state.page === null || COMMANDS_WITHOUT_RUN.has(command.id)),
-      ),
+    menuSections.flat().filter((command) => isOffered(command, state, can) && worksOnPage(command, state)),
   );
   const showsRun = useLabState(({ page }) => page === null);
   const sections = menuSections

@@ -1,19 +1,24 @@
 /** Shows the open page in place of the run, and loads its code on first use. */
 import { X } from 'lucide-react';
 import { useEffect } from 'react';
+import { matchKeybindingPress, parseKeybinding } from 'tinykeys';
 import { useStore } from 'zustand';
 import type { Lab } from '#app/lab.ts';
 import { handoutOf } from '#app/play/handout.ts';
 import type { Page } from '#app/state.ts';
 import { NewTabButton, ProblemText } from '#ui/root/notices/ProblemText.tsx';
 import { routes } from '#ui/root/routes.ts';
-import { keptForDialog } from '#ui/shared/keyboard/typed-ahead.ts';
+import { holdKey } from '#ui/shared/keyboard/typed-ahead.ts';
 import { lazyPart, LazyPart } from '#ui/shared/loading/lazy.tsx';
 import { Loading } from '#ui/shared/loading/Loading.tsx';
 import { commonStrings } from '#ui/shared/strings/en.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import { normaliseKey } from '#ui/shared/keyboard/layout.ts';
+import { controllerOf } from '#app/play/stepping/controller.ts';
+import { commands, isAvailable, worksOnPage } from '#ui/root/commands/commands.ts';
+import type { Command } from '#ui/shared/command.ts';
+import { TYPING } from '#ui/shared/keyboard/typing.ts';
 import styles from './OpenPage.module.css';
 
 /**
@@ -24,14 +29,32 @@ function bindPageKeys(lab: Lab): () => void {
   const onKey = (event: KeyboardEvent): void => {
     const target = event.target instanceof HTMLElement ? event.target : null;
     if (event.defaultPrevented || target?.closest('[role=dialog], [role=menu], [role=listbox]')) return;
-    if (keptForDialog(lab, event)) event.preventDefault();
-    else if ((event.ctrlKey || event.metaKey) && normaliseKey(event).key.toLowerCase() === 'k') {
+    const command = commandFor(lab, event, target);
+    if (command !== undefined) {
       event.preventDefault();
-      lab.openDialog({ type: 'palette' });
+      command.run(lab);
     } else if (event.key === 'Escape') escape(lab, target);
   };
-  window.addEventListener('keydown', onKey);
-  return () => window.removeEventListener('keydown', onKey);
+  const ending = new AbortController();
+  const { signal } = ending;
+  // Autofill sends a keydown event without a key.
+  window.addEventListener('keydown', (event) => event.key && holdKey(lab, event), { signal, capture: true });
+  window.addEventListener('keydown', (event) => event.key && onKey(event), { signal });
+  return () => ending.abort();
+}
+
+function commandFor(lab: Lab, event: KeyboardEvent, target: HTMLElement | null): Command | undefined {
+  const state = lab.store.getState();
+  const allowsSingle = state.preferences.keys && target?.closest(`${TYPING}, select`) == null;
+  const pressed = new KeyboardEvent(event.type, normaliseKey(event));
+  const matches = (key: string): boolean =>
+    (allowsSingle || key.includes('$mod')) && matchKeybindingPress(pressed, parseKeybinding(key)[0]!);
+  return commands.find(
+    (command) =>
+      command.keys?.some(matches) &&
+      (command.id === 'palette' || worksOnPage(command, state)) &&
+      isAvailable(command, state, controllerOf(lab).can),
+  );
 }
 
 /** Escape leaves a text field first, so that unfinished input is not lost. Then it returns to the run, if there is one. */

@@ -9,7 +9,7 @@ import type { LabState } from '#app/state.ts';
 import { COMMON_QUESTIONS } from '#app/site/subjects/questions.ts';
 import { subjectStrings } from '#app/site/subjects/strings/en.ts';
 import dialogs from '#ui/shared/dialog/dialogs.module.css';
-import { takeTyped } from '#ui/shared/keyboard/typed-ahead.ts';
+import { useReturnFocus } from '#ui/shared/dialog/use-return-focus.ts';
 import { plugins } from '#ui/shared/loading/plugins.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
@@ -51,6 +51,7 @@ export function Search() {
   const lab = useLab();
   const strings = useStrings(searchStrings);
   const restoresFocus = useRef(true);
+  useReturnFocus(restoresFocus);
   const choose = ({ id, kind, opens }: Entry): void => {
     // A page takes the focus, and so does the row of a rule, a property, a setting or the network.
     const opensRow = ['rule', 'property', 'setting'].includes(kind) || id === 'command:network';
@@ -69,7 +70,7 @@ export function Search() {
     >
       <Dialog.Portal>
         <Dialog.Backdrop className={dialogs.backdrop} />
-        <Dialog.Popup className={styles.popup} aria-label={strings.title} finalFocus={() => restoresFocus.current}>
+        <Dialog.Popup className={styles.popup} aria-label={strings.title} finalFocus={false}>
           <Content choose={choose} />
         </Dialog.Popup>
       </Dialog.Portal>
@@ -80,8 +81,7 @@ export function Search() {
 function Content({ choose }: { readonly choose: (entry: Entry) => void }) {
   const strings = useStrings(searchStrings);
   const manualQuery = useLabState(({ dialog }) => (dialog?.type === 'palette' ? dialog.manualQuery : undefined));
-  const [typedAhead] = useState(takeTyped);
-  const [query, setQuery] = useDraftField<string>('query', '', typedAhead || manualQuery);
+  const [query, setQuery] = useDraftField<string>('query', '', manualQuery);
   const { results, problem, status, retry, firstResultOf } = useResults(query, manualQuery);
   /** Whether the arrow keys or the pointer have picked a result since the last keystroke. */
   const picked = useRef(false);
@@ -118,8 +118,8 @@ function Content({ choose }: { readonly choose: (entry: Entry) => void }) {
           aria-label={strings.title}
           enterKeyHint="go"
           onKeyDownCapture={chooseFirst}
-          // Typing replaces an earlier query, but continues one that was begun while the dialog was loading.
-          onFocus={({ currentTarget }) => typedAhead === '' && currentTarget.select()}
+          // Typing replaces an earlier query.
+          onFocus={({ currentTarget }) => currentTarget.select()}
           autoFocus
         />
         <Dialog.Close className={controls.button}>{strings.close}</Dialog.Close>

@@ -15,7 +15,7 @@ import type { Language } from '#model/language.ts';
 import { print } from '#model/text.ts';
 import { openRunDialog } from '#ui/pages/tools/open-run-dialog.ts';
 import { toolsStrings } from '#ui/pages/tools/strings/en.ts';
-import { commands, COMMANDS_WITHOUT_RUN, isAvailable } from '#ui/root/commands/commands.ts';
+import { commands, isAvailable, worksOnPage } from '#ui/root/commands/commands.ts';
 import { routes } from '#ui/root/routes.ts';
 import { shellStrings } from '#ui/root/strings/en.ts';
 import { perform } from '#ui/run/faults/perform.ts';
@@ -48,7 +48,7 @@ function commandEntries(state: LabState, can: Capabilities): readonly Entry[] {
     .filter(({ id }) => id !== 'compare' || state.embedded) // Elsewhere it is listed as a tool.
     .flatMap(({ id, label, keys: [key] = [], run }) => {
       const route = routes.find(({ name }) => name === id);
-      if (route === undefined && state.page !== null && !COMMANDS_WITHOUT_RUN.has(id)) return [];
+      if (route === undefined && !worksOnPage({ id }, state)) return [];
       const kind =
         route === undefined ? 'command' : route.section === 'tools' && route.path !== 'tools' ? 'tool' : 'page';
       return createEntry(language, kind, route === undefined ? id : route.path.replace('tools/', '') || 'home', {

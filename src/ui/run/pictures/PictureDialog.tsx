@@ -1,5 +1,5 @@
 /** The dialog that saves the current run as an SVG, a PNG or an animated GIF, with a preview. */
-import { useCallback, useEffect, useMemo, useState } from 'react';
+import { useCallback, useEffect, useMemo } from 'react';
 import { DialogFrame } from '#ui/shared/dialog/DialogFrame.tsx';
 import dialogs from '#ui/shared/dialog/dialogs.module.css';
 import controls from '#ui/shared/theme/controls.module.css';
@@ -12,33 +12,9 @@ import styles from './pictures.module.css';
 import { optionsOf, suggestedSettings, type Options, type Settings } from './settings.ts';
 import { takeSnapshot, type Snapshot } from './snapshot.ts';
 import { dataUrlOf } from './svg.ts';
+import { useResult } from './use-result.ts';
 import { useSaving, type Saving } from './use-saving.ts';
 import { pictureStrings } from './strings/en.ts';
-
-interface Result<T> {
-  readonly value: T | null;
-  readonly failure: string | null;
-}
-
-/**
- * The result of an asynchronous task. The previous result is kept until the next task finishes. Reruns `task` whenever
- * its identity changes. Pass null if there is nothing to do.
- */
-function useResult<T>(task: ((signal: AbortSignal) => Promise<T>) | null): Result<T> {
-  const [result, setResult] = useState<Result<T>>({ value: null, failure: null });
-  useEffect(() => {
-    const controller = new AbortController();
-    const settle = (settled: Result<T>): void => {
-      if (!controller.signal.aborted) setResult(settled);
-    };
-    task?.(controller.signal).then(
-      (value) => settle({ value, failure: null }),
-      (error: Error) => settle({ value: null, failure: error.message }),
-    );
-    return () => controller.abort();
-  }, [task]);
-  return result;
-}
 
 interface Props {
   /** The initial content. */

@@ -10,8 +10,9 @@ import { useStrings } from '#ui/shared/use-lab.ts';
 import { SECONDS } from './frames.ts';
 import { logsOf } from './logs-picture.ts';
 import { whyNoCode } from './qr-code.ts';
-import { captionOf, LONGEST_CAPTION, mistakeIn, timesOf, usesTimes, type Settings } from './settings.ts';
+import { captionOf, mistakeIn, timesOf, usesTimes, type Settings } from './settings.ts';
 import type { Snapshot } from './snapshot.ts';
+import { LONGEST_CAPTION } from './svg.ts';
 import type { TimeRange } from './time-range.ts';
 import { pictureStrings } from './strings/en.ts';
 

@@ -118,13 +118,18 @@ function drawing(options: PictureOptions, paper: Paper, stages: readonly Offscre
       if (parts !== 'stage') column.append(moved(0, upper, drawTimeline(state, { ...common, ...size, height: lower })));
       if (index > 0) column.append(element('rect', { width: 1, height: upper + lower, fill: palette('var(--line)') }));
       const title = cutToWidth(run.title, HEADING_FONT_PX, size.width - 2 * MARGIN - TIME_PX);
-      const heading = `${title} · ${measureStrings[state.language].clock(Math.floor(state.time))}`;
+      const heading = `${title} · ${measureStrings[state.language].clock(Math.floor(isStill && parts === 'stage' ? timeOf(run) : state.time))}`;
       const style = { 'font-size': HEADING_FONT_PX, fill: palette('var(--ink-soft)') };
       column.append(element('text', { x: MARGIN, y: 24, ...style }, heading));
       columns.push(column);
     }
     return paper.finish(whole, caption || runs[0]!.title, [...columns, moved(0, upper + lower, footer.image)]);
   };
+}
+
+/** A run rests a little after its round, with the next messages in flight. The screen gives the time of the round. */
+export function timeOf({ state, round }: Pick<PicturedRun, 'state' | 'round'>): Millis {
+  return round?.to === state.cursor ? round.at : state.time;
 }
 
 function notesOf(runs: PictureOptions['runs']): readonly string[] {

@@ -2,7 +2,7 @@
 import { dataUrlOf, type Picture } from './svg.ts';
 
 /** PNGs are drawn at this scale, which gives the width of a full-HD slide. */
-const PNG_SCALE = 2;
+export const PNG_SCALE = 2;
 
 export async function rasterize(picture: Picture, scale: number): Promise<CanvasRenderingContext2D> {
   const image = new Image();

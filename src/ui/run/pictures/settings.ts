@@ -7,10 +7,11 @@ import { viewOf } from '#app/plugins/plugin-view.ts';
 import { shortName } from '#model/own-name.ts';
 import type { Millis } from '#model/protocol.ts';
 import type { DiagramOptions } from './diagram-picture.ts';
-import type { PictureOptions } from './draw.ts';
+import { timeOf, type PictureOptions } from './draw.ts';
 import { flightsWithin, frameTimes, pacingOf, SECONDS, spanOfRounds, suggestedSeconds } from './frames.ts';
 import { whyNoCode } from './qr-code.ts';
 import type { Snapshot } from './snapshot.ts';
+import { LONGEST_CAPTION } from './svg.ts';
 import { activityOf, isWithin, suggestedRange, type TimeRange } from './time-range.ts';
 
 export type Options = PictureOptions | DiagramOptions;
@@ -27,8 +28,6 @@ export interface Settings extends Pick<Options, 'parts' | 'theme'> {
   readonly linked: boolean;
   readonly logs: boolean;
 }
-
-export const LONGEST_CAPTION = 1_000;
 
 export function suggestedSettings({ runs, timeline, end }: Snapshot, parts: Settings['parts']): Settings {
   const sources = runs.flatMap(({ source }) => source ?? []);
@@ -109,6 +108,9 @@ export function optionsOf(snapshot: Snapshot, settings: Settings): Options | nul
 export function fileNameOf({ runs }: Snapshot, { parts, format, times: { animated }, rounds }: Settings): string {
   const { branch, time } = runs[0]!.state;
   const { first, last } = rounds[0]!;
-  const times = format === 'gif' ? `${animated.from}-${animated.to}ms` : `${Math.floor(time)}ms`;
+  const times =
+    format === 'gif'
+      ? `${animated.from}-${animated.to}ms`
+      : `${Math.floor(parts === 'stage' ? timeOf(runs[0]!) : time)}ms`;
   return `${shortName(branch.scenario.protocol)}-${parts === 'diagram' ? `rounds-${first}-${last}` : times}.${format}`;
 }

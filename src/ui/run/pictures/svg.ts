@@ -8,6 +8,8 @@ export interface Picture extends Size {
   readonly svg: string;
 }
 
+export const LONGEST_CAPTION = 1_000;
+
 type Attributes = { readonly [name: string]: string | number };
 
 const XML_NAMESPACE = 'http://www.w3.org/XML/1998/namespace';

@@ -7,6 +7,7 @@ import controls from '#ui/shared/theme/controls.module.css';
 import { commonStrings } from '#ui/shared/strings/en.ts';
 import styles from './dialogs.module.css';
 import { discardDraft } from './drafts.ts';
+import { useReturnFocus } from './use-return-focus.ts';
 
 interface FrameProps {
   readonly title: string;
@@ -47,6 +48,7 @@ export function DialogFrame({
   const lab = useLab();
   const strings = useStrings(commonStrings);
   const popup = useRef<HTMLDivElement>(null);
+  useReturnFocus();
   const onSubmit = (event: SubmitEvent): void => {
     event.preventDefault();
     if (invalid || submit === undefined) return;
@@ -67,6 +69,7 @@ export function DialogFrame({
         <Dialog.Popup
           ref={popup}
           className={`${styles.popup} ${wide ? styles.wide : ''}`}
+          finalFocus={false}
           initialFocus={() => popup.current && firstFieldIn(popup.current)}
         >
           <div className={styles.head}>

@@ -18,9 +18,11 @@ interface Props extends PanelProps, ToolbarProps {
   readonly children: ReactNode;
   /** Describes the selected time of the chart. */
   readonly moment?: ReactNode;
+  /** Leaves only the stage, the headline and the toolbar, in large type. */
+  readonly isPresented?: boolean;
 }
 
-export function ToolPage({ title, problem, stage, headline, children, moment, ...parts }: Props) {
+export function ToolPage({ title, problem, stage, headline, children, moment, isPresented, ...parts }: Props) {
   const frame = usePageFrame(title);
   // A phone's header has no room for the name and the language switch. A stage shows them in its title row.
   const showsName = usePhone() && stage === undefined;
@@ -40,7 +42,13 @@ export function ToolPage({ title, problem, stage, headline, children, moment, ..
     onOpen(null);
   };
   return (
-    <main {...frame} className={styles.tool} aria-label={title} onKeyDown={closeOnEscape}>
+    <main
+      {...frame}
+      className={styles.tool}
+      aria-label={title}
+      data-presented={isPresented || undefined}
+      onKeyDown={closeOnEscape}
+    >
       <div className={showsName ? styles.name : controls.hidden}>
         <h1>{title}</h1>
         {showsName && <LanguageSwitch />}

@@ -201,7 +201,11 @@ const en = {
     load: (keys: number, requests: number) =>
       `${groupedQuantity(keys, 'key')} stored, ${groupedQuantity(requests, 'request')} served`,
   },
-  work: { undo: 'Undo', redo: 'Redo', addRemark: 'Add a remark' },
+  work: { undo: 'Undo', redo: 'Redo', addRemark: 'Add a remark', leave: 'Exit presentation' },
+  saved: {
+    text: 'Save this placement as a PNG image.',
+    open: 'Scan the code to open this placement in Consensus Lab.',
+  },
   history: {
     title: 'Changes',
     beginning: (count: number) => `Start with ${groupedQuantity(count, 'server')}`,

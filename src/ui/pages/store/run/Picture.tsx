@@ -1,5 +1,5 @@
 /** The run screen's drawing of the system, with a button over each node that opens its menu. */
-import { useRef } from 'react';
+import { useRef, type CSSProperties } from 'react';
 import type { LiveAction, SystemPicture } from '#model/load/live-picture.ts';
 import type { Millis } from '#model/protocol.ts';
 import { SMALL_TYPE } from '#ui/run/stage/geometry/layout.ts';
@@ -41,7 +41,7 @@ export function Picture({ picture, time, perform }: Props) {
   };
   const layout = room && room.width > 0 ? layoutSystem(room, system) : null;
   return (
-    <div className={styles.scroller}>
+    <div className={styles.scroller} style={{ '--least': `${heightOf(LEAST)}px` } as CSSProperties} data-whole>
       <div ref={ref} className={styles.picture} style={{ minHeight: heightOf(LEAST) }}>
         {layout !== null && (
           <div style={{ scale }}>

@@ -236,7 +236,8 @@ export const table = translate<typeof placementViewStrings>('placementView', {
     remove: '移除',
     load: (keys, requests) => `存储 ${formatNumber(keys)} 个键，处理 ${formatNumber(requests)} 个请求`,
   },
-  work: { undo: '撤销', redo: '重做', addRemark: '添加批注' },
+  work: { undo: '撤销', redo: '重做', addRemark: '添加批注', leave: '退出演示' },
+  saved: { text: '将当前的数据分布保存为 PNG 图片。', open: '扫码在 Consensus Lab 中打开这个数据分布。' },
   history: {
     title: '变更',
     beginning: (count) => `从 ${formatNumber(count)} 个节点开始`,
