@@ -70,8 +70,9 @@ function comparedWith(other: Options | ProtocolPlugin): Use {
 
 function newScenario(plugin: ProtocolPlugin, servers: number): Use {
   return (lab) => {
-    const { plugin: current, scenario } = branchOf(lab);
-    const base = onServersOf(plugin, plugin === current ? scenario : plugin.scenarios[0]!.scenario, scenario, true);
+    const { scenario } = branchOf(lab);
+    const isCurrent = scenario.protocol === plugin.protocol.name;
+    const base = onServersOf(plugin, isCurrent ? scenario : plugin.scenarios[0]!.scenario, scenario, true);
     const parts = keptNodes(plugin, base, { servers, clients: 2 }, base.config);
     const assembled = assembleNew(plugin, { ...parts, network: base.network });
     expect(assembled.loadErrors).toEqual([]);
@@ -129,6 +130,7 @@ const USES: readonly (readonly [what: string, plugin: ProtocolPlugin, use: Use, 
   ['New scenario', raft, newScenario(raft, 5), SAME],
   ['New scenario with fewer servers', ring, newScenario(ring, 3), ONE_EACH],
   ['New scenario with another protocol', raft, newScenario(ring, 6), SIX],
+  ['New scenario with fewer servers than its settings name', raft, newScenario(ring, 3), ONE_EACH],
   ['Edit the start', raft, editedStart(5), SAME],
   ['a pasted start with fewer rows', raft, editedStart(3), ONE_EACH],
   ['an exercise', raft, asExercise, SAME],

@@ -23,11 +23,12 @@ export function onServersOf(plugin: ProtocolPlugin, base: Scenario, source: Scen
 
 /** The nodes and settings for `assemble`. A count that is not valid is passed on, so that it is reported. */
 export function keptNodes(
-  { protocol }: ProtocolPlugin,
+  plugin: ProtocolPlugin,
   base: Scenario,
   counts: Counts,
   settings: Scenario['config'],
 ): ScenarioParts {
+  const { protocol } = plugin;
   const { servers, clients, sites } = base;
   const isWithin = (count: number, least: number, most: number): boolean =>
     Number.isInteger(count) && count >= least && count <= most;
@@ -42,10 +43,11 @@ export function keptNodes(
   const sized = resizeLayout(base, counts.servers);
   const names = clients.slice(0, counts.clients);
   while (names.length < counts.clients) names.push(nextName('c1', [...sized.servers, ...names]));
-  // `assemble` lists the sites again, unless the user has changed that setting.
-  const isImplied = (key: string): boolean => key === protocol.siteSetting && settings[key] === base.config[key];
-  return {
-    ...layoutWith(sized, { servers: sized.servers, clients: names }),
-    settings: Object.fromEntries(Object.entries(settings).filter(([key]) => !isImplied(key))),
-  };
+  const layout = layoutWith(sized, { servers: sized.servers, clients: names });
+  const { config } = withLayout(plugin, { ...base, config: settings }, layout);
+  // If the user has changed the setting that lists the sites, `assemble` says that they decide it.
+  const entered = Object.entries(settings).filter(
+    ([key, value]) => key === protocol.siteSetting && value !== base.config[key],
+  );
+  return { ...layout, settings: { ...config, ...Object.fromEntries(entered) } };
 }
