@@ -89,7 +89,7 @@ describe('a link', () => {
   });
 
   test.each([
-    [null],
+    [true],
     ['steps'],
     [[[3]]],
     [[[[1, 7]]]],
