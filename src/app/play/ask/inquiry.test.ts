@@ -22,6 +22,13 @@ test('the arguments stop applying at the event in which the user replaces a disk
   expect([seq, seq + 1].map((at) => new Inquiry(questioner, branch, at).doubt)).toEqual([null, ['diskReplaced', 'n1']]);
 });
 
+test('the arguments stop applying once a new cluster is forced', async () => {
+  const branch = playedBranch(raft, 'forced-recovery');
+  const questioner = await raft.questions!();
+  const doubts = [600, 700].map((time) => new Inquiry(questioner, branch, latestAt(branch, time)).doubt);
+  expect(doubts).toEqual([null, ['forcedCluster', 'n3']]);
+});
+
 test('a witness shows no result for the opposite question, and an ordinary run is no witness', async () => {
   const branch = playVariation(raft, 'election-and-write until 620ms');
   const asker = (await loadAsker(branch))!;

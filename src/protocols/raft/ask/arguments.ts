@@ -100,6 +100,10 @@ export function whyNotLeader(known: Survey, node: NodeId): Proof {
   };
 }
 
+export function doubtAboutForcing({ observed: { forced } }: RaftSituation): RaftPhrase | null {
+  return forced.length === 0 ? null : ['forcedCluster', forced[0]!.node];
+}
+
 /**
  * The arguments need one membership and Log Matching. Initial terms that are too low do no harm until a term of the
  * initial logs gets another leader, because a server whose log reaches a bar can only win a term above it.

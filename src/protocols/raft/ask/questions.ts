@@ -10,7 +10,7 @@ import type { RaftObserved } from '#protocols/raft/verify/observer.ts';
 import { latestOf, type RaftMoment, type RaftWorld } from '#protocols/raft/verify/records.ts';
 import { factsOf, routeOf } from '#protocols/shared/kit/ask/questions.ts';
 import { claimsOf } from '#protocols/shared/kit/verify/claims.ts';
-import { doubtAboutStart, isOutdated, whyNotEntry, whyNotLeader } from './arguments.ts';
+import { doubtAboutForcing, doubtAboutStart, isOutdated, whyNotEntry, whyNotLeader } from './arguments.ts';
 import { compare, endOf, type Position } from './log-tree.ts';
 import { latest, survey, type RaftSituation, type Survey } from './survey.ts';
 import { raftTactics } from './tactics.ts';
@@ -54,7 +54,7 @@ export const raftQuestioner = defineQuestioner<State, Message, Durable, RaftObse
         .sort((a, b) => a.index - b.index || a.term - b.term);
     let decidersOf: ReturnType<typeof indexCommits> | undefined;
     return {
-      doubt: doubtAboutStart(situation),
+      doubt: doubtAboutForcing(situation) ?? doubtAboutStart(situation),
       list: () => [
         ...new Set(entries().flatMap(({ index, term }) => [`lost ${index}@${term}`, `committed ${index}@${term}`])),
         ...env.servers.map((id) => `leader ${id}`),

@@ -1,4 +1,6 @@
 import { describe, expect, test } from 'vitest';
+import { firstBranch } from '#app/run/branch.ts';
+import { playOn } from '#app/run/simulate.ts';
 import { assemble, type ScenarioParts } from '#app/share/scenario.ts';
 import raft from '#protocols/raft/index.ts';
 import { tell } from '#testing/narration/story.ts';
@@ -65,6 +67,15 @@ describe('a forced new cluster', { tags: 'slow' }, () => {
     const lines = await conclusionOf(planMissing());
     expect(lines[0]).toBe('n3 forced a new cluster, which has every write acknowledged until then.');
     expect(lines.join()).not.toContain('at risk');
+  });
+
+  test('does not make the stage call the running old members removed', async () => {
+    const { scenario } = assemble(raft, { ...CLUSTER, plan: `${planMissing()}; 3500ms restart n1,n2`.split(/;\s*/) });
+    const { moments, checkStates } = playOn(firstBranch(raft, scenario), 4_500);
+    const { en: stage } = await raft.stageView!();
+    const roleOf = (id: string) =>
+      stage.server(moments.at(-1)!.world.nodes[id]!, id, checkStates.at(-1)!.observed).role;
+    expect(['n1', 'n2'].map(roleOf)).toEqual([undefined, undefined]);
   });
 
   test('is named as the cause of two clusters when the old majority returns, even in a later term', async () => {

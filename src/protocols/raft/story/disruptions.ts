@@ -24,7 +24,9 @@ export function withDisruptions<S extends Summary>(
   if (last === undefined) return summary;
   const isDisruptive = (id: NodeId): boolean => {
     const state = memoryOf(world.nodes[id]);
-    return state !== null && mayCampaign(state) && !isVoter(observed.configs.at(-1)!.config, id);
+    const { config } = observed.configs.at(-1)!;
+    // A server that a forced cluster has left behind is still a voter in the old one.
+    return state !== null && mayCampaign(state) && !isVoter(config, id) && config.expelled?.includes(id) !== true;
   };
   // A voter may have deposed the last leader in the elections that a removed server set off.
   const recent = depositions.slice(-MOST_DEPOSED.byRemoved).map(deposerAt);

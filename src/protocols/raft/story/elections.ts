@@ -205,17 +205,6 @@ export function leaderLines(strings: RaftStoryStrings): RaftLines {
       why: (_, group) => (group.also('proposed') === undefined ? undefined : strings.whyNoOp),
       quorum: ({ votes }, group) => tallyOf(votes, group),
     },
-    'forces-new-cluster': {
-      name: names.force,
-      weight: 'result',
-      say: ({ term }, { node }) => strings.forces(node, term),
-    },
-    'ignores-old-cluster': {
-      name: names.force,
-      weight: 'step',
-      same: (_, { node }) => node,
-      say: (_, { nodes }) => strings.ignoresOldCluster(nodes),
-    },
     'election-lost': {
       name: names.lost,
       weight: 'step',
@@ -263,6 +252,23 @@ export function leaderLines(strings: RaftStoryStrings): RaftLines {
         group.also('proposed') === undefined
           ? strings.beginsTransfer(group.node, to)
           : strings.logsTransfer(group.node, to),
+    },
+  };
+}
+
+export function forcingLines(strings: RaftStoryStrings): RaftLines {
+  const { names } = strings;
+  return {
+    'forces-new-cluster': {
+      name: names.force,
+      weight: 'result',
+      say: ({ term }, { node }) => strings.forces(node, term),
+    },
+    'ignores-old-cluster': {
+      name: names.force,
+      weight: 'step',
+      same: (_, { node }) => node,
+      say: (_, { nodes }) => strings.ignoresOldCluster(nodes),
     },
   };
 }

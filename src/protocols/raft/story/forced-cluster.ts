@@ -7,8 +7,8 @@ import type { EndOfRun, Statement, Summary, WriteStatus } from '#model/story/con
 import { votersOf } from '#protocols/raft/node/configuration.ts';
 import type { Claims, Durable, Message, ServerState, State } from '#protocols/raft/node/state.ts';
 import { raftConclusionStrings } from '#protocols/raft/strings/en-conclusion.ts';
-import { isInForcedCluster, type ForcedCluster } from '#protocols/raft/verify/forced-cluster.ts';
-import type { RaftObserved } from '#protocols/raft/verify/observer.ts';
+import { isInForcedCluster } from '#protocols/raft/verify/forced-cluster.ts';
+import type { ForcedCluster, RaftObserved } from '#protocols/raft/verify/observer.ts';
 import { isTrueQuorum, leadersOf } from '#protocols/raft/verify/records.ts';
 import { mutates } from '#protocols/shared/client/node/key-value.ts';
 import { tellStopped } from '#protocols/shared/kit/story/conclusion.ts';

@@ -7,7 +7,7 @@ import { raftStoryStrings } from '#protocols/raft/strings/en-story.ts';
 import { failureReasonStrings } from '#protocols/shared/client/strings/en-refusals.ts';
 import { restartStrings } from '#protocols/shared/kit/strings/en-restart.ts';
 import { raftChapters } from './chapters.ts';
-import { leaderLines, preVoteLines, voteLines } from './elections.ts';
+import { forcingLines, leaderLines, preVoteLines, voteLines } from './elections.ts';
 import { RAFT_MAIN_EVENTS } from './main-events.ts';
 import { raftOutlook } from './outlook.ts';
 import { raftReasons } from './reasons.ts';
@@ -26,6 +26,7 @@ export const raftRoundTable = inEachLanguage((language) => {
       ...preVoteLines(strings),
       ...voteLines(strings),
       ...leaderLines(strings),
+      ...forcingLines(strings),
       ...appendLines(strings),
       ...catchUpLines(strings),
       ...commitLines(strings),

@@ -45,6 +45,7 @@ const en = {
     `${capitalise(label(entry))} is now ${isLoss ? 'lost' : 'committed'}.`,
   leaderNow: (node: NodeId) => `${node} has now won the next election.`,
   changingMembers: 'A change of membership is in progress, and the lab’s arguments need a fixed set of voters.',
+  forcedCluster: (node: string) => `Its arguments need majorities that overlap, and ${node} has forced a new cluster.`,
   differentMembers: 'The servers started with different members.',
   differentSnapshots: 'The servers started with different snapshots.',
   inPrefix: (last: number) => `The entries up to ${last} are assumed to be committed. Ask about a later one.`,

@@ -6,15 +6,8 @@ import type { Moment } from '#model/world.ts';
 import { configAt } from '#protocols/raft/node/configuration.ts';
 import type { Claims, Durable, Message, State } from '#protocols/raft/node/state.ts';
 import { claimsOf } from '#protocols/shared/kit/verify/claims.ts';
-import type { RaftObserved } from './observer.ts';
+import type { ForcedCluster, RaftObserved } from './observer.ts';
 import { latestOf, type RaftMoment, type RaftWorld } from './records.ts';
-
-export interface ForcedCluster {
-  readonly node: NodeId;
-  readonly seq: number;
-  /** The commands that had been executed, and that the new cluster lacks. */
-  readonly missed: readonly OpId[];
-}
 
 const claimed = claimsOf<Claims>();
 

@@ -35,7 +35,9 @@ export const raftStageView = defineStageView<State, Message, Durable, RaftObserv
       if (state === null) return { values };
       // A removed server may never receive the entry that removes it.
       const memberships = configs.map(({ config }) => membersOf(config).includes(node));
+      // The members that a forced cluster has left behind go on as the old cluster.
       const isRemoved =
+        configs.at(-1)?.config.expelled?.includes(node) !== true &&
         memberships.includes(true) &&
         !memberships.at(-1) &&
         state.role !== 'leader' &&

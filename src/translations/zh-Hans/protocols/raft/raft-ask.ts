@@ -29,6 +29,7 @@ export const table = translate<typeof raftAskStrings>('raft-ask', {
   entryNow: ({ index, term }, isLoss) => zh`任期 ${term} 的条目 ${index} 现在已${isLoss ? '丢失' : '提交'}。`,
   leaderNow: (node) => zh`${node} 现在已赢得这次选举。`,
   changingMembers: '成员变更正在进行，而这里的论证要求有投票权的节点固定不变。',
+  forcedCluster: (node) => zh`论证要求多数派彼此相交，而 ${node} 强制组建了新集群。`,
   differentMembers: '各节点启动时的成员配置不同。',
   differentSnapshots: '各节点启动时的快照不同。',
   inPrefix: (last) => zh`条目 ${last} 及之前的条目都假定已提交。请询问更靠后的条目。`,
