@@ -3,8 +3,8 @@ import { useControl } from './use-controller.ts';
 
 /** The event of a guide's caption, if that is on screen in place of this round's sentence. */
 export function useCaptionEvent(round: Round | undefined): number | undefined {
-  return useControl(({ lab, guide: player }) => {
-    const isOwn = player?.isAtCaption === true && (round?.verdict === undefined || player.store.getState().say !== '');
-    return isOwn && (round?.to ?? 0) <= lab.store.getState().cursor ? player.caption.moment.world.seq : undefined;
+  return useControl(({ guide: player, toldEvent }) => {
+    const shown = player?.captionAt(toldEvent);
+    return shown && (round?.verdict === undefined || shown.say !== '') ? player!.caption.moment.world.seq : undefined;
   });
 }

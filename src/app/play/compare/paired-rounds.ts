@@ -48,7 +48,7 @@ export class PairedRounds {
       const stop = this.stopAfter(readings);
       if (stop === null) return this.conclude(readings);
       const isShort = this.cursors.every((cursor, side) => (stop.events[side] ?? 0) - cursor <= MOST_ANIMATED_EVENTS);
-      return isAnimated && isShort ? this.animate(stop) : this.show(stop.events);
+      return isAnimated && isShort ? this.animate(stop, readings) : this.show(stop.events);
     });
   }
 
@@ -148,7 +148,7 @@ export class PairedRounds {
     return Math.max(time, Math.min(wanted, ...this.labs.map(({ run }) => run.nextEvent() - 1)));
   }
 
-  private animate({ at, events }: Stop): void {
+  private animate({ at, events }: Stop, readings: Pair<Reading>): void {
     const [lab] = this.labs;
     const side = events[0] === null ? 1 : 0;
     const { branch, time } = this.states[side];
@@ -172,7 +172,11 @@ export class PairedRounds {
         if (screen.passingPace !== null) screen.queue(land).catch((error: unknown) => screen.fail(error));
       },
     });
-    for (const each of SIDES) controllerOf(this.labs[each]).setRoundTarget(events[each]);
+    for (const each of SIDES) {
+      const [controller, to] = [controllerOf(this.labs[each]), events[each]];
+      if (to === null) controller.endPress();
+      else controller.beginPress(to, readings[each]);
+    }
   }
 
   /** Delivers the messages that follow the last rounds, so that the conclusion describes settled pictures. */

@@ -17,6 +17,13 @@ export function placeOnScreen(lab: Lab): Place {
   return { kind, to, at: (branch.moments[to] ?? branch.moments.at(-1)!).world.now };
 }
 
+/** True while a press has not reached that place yet. Readers see its remark only then. */
+export function isPlaceAhead(lab: Lab): boolean {
+  const { cursor, time } = lab.store.getState();
+  if (lab.paired !== null) return lab.screen.passingPace !== null && time < lab.paired.rounds.targetTime;
+  return cursor < (controllerOf(lab).roundTarget ?? 0);
+}
+
 export function remarksOnScreen(lab: Lab): readonly Remark[] {
   const here = placeOnScreen(lab);
   return runOnScreen(lab)?.remarks.filter((remark) => isAt(lab, remark, here)) ?? [];

@@ -31,7 +31,7 @@ async function embeddedStory(plugin: ProtocolPlugin = raft): Promise<Lab> {
 async function watch(lab: Lab, mostMs = 200_000): Promise<ReadonlyMap<number, number>> {
   const shown = new Map<number, number>();
   await playFrames(lab, mostMs, () => {
-    const seq = controllerOf(lab).roundTarget ?? lab.store.getState().cursor;
+    const seq = controllerOf(lab).toldEvent;
     shown.set(seq, (shown.get(seq) ?? 0) + FRAME_MS);
   });
   return shown;
@@ -51,7 +51,8 @@ test.each([
     const shown = await watch(lab);
     for (const { to, text } of (await tellScenario(plugin, openingScenario(plugin).id)).rounds) {
       expect(shown.get(to)).toBeGreaterThanOrEqual(readingTime(text) / rate);
-      expect(shown.get(to)).toBeLessThan(readingTime(text) / rate + 5 * FRAME_MS);
+      // It stays while the next round moves.
+      expect(shown.get(to)).toBeLessThan((readingTime(text) + (isAnimated ? 900 : 0)) / rate + 5 * FRAME_MS);
     }
     expect(lab.store.getState().status).not.toBe('playing');
     expect(lab.storyEnd.getState()).toBe(momentOf(lab.store.getState()));

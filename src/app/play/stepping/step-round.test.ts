@@ -74,11 +74,12 @@ test('a press during a round never brings back an earlier caption', async () => 
   const lab = await story();
   const controller = controllerOf(lab);
   await nextRound(controller, { isAnimated: true });
+  const started = lab.store.getState().cursor;
   const told: number[] = [];
-  controller.subscribe(() => told.push(controller.roundTarget ?? lab.store.getState().cursor));
+  controller.subscribe(() => told.push(controller.toldEvent));
   await Promise.all([1, 2].map(() => nextRound(controller, { isAnimated: true })));
   await atRest(lab);
-  expect(told.filter((seq, at) => seq !== told[at - 1])).toEqual(rounds.slice(0, 3).map(({ to }) => to));
+  expect(told.filter((seq, at) => seq !== told[at - 1])).toEqual([started, ...rounds.slice(0, 3).map(({ to }) => to)]);
   expect(controller.roundTarget).toBeNull();
 });
 

@@ -31,7 +31,7 @@ export function nextRound(modes: Modes, { isAnimated }: Options): Promise<void> 
     // Once the round's last event is past, a leap to it would turn the clock back.
     if (unfinished !== null)
       await (unfinished <= run.store.getState().cursor ? comeToRest(lab) : leap(lab, 1, stopAt(unfinished)));
-    modes.setRoundTarget(null);
+    modes.endPress();
     const player = modes.guide;
     await player?.ready();
     // A quick press must not skip a question before it can have been read.
@@ -48,12 +48,14 @@ export function nextRound(modes: Modes, { isAnimated }: Options): Promise<void> 
     if (round === null) return conclude(modes, reading);
     const earlier = modes.showsConclusion ? null : await conclusionBetween(modes, reading, cursor, round.to);
     if (earlier !== null) return showConclusion(modes, 1, earlier.to);
-    modes.setConcluded(false);
     player?.leave();
     const { to } = round;
-    if (!isAnimated || to - cursor > MOST_ANIMATED_EVENTS || isAttached(state)) return leap(lab, 1, stopAt(to));
+    if (!isAnimated || to - cursor > MOST_ANIMATED_EVENTS || isAttached(state)) {
+      modes.setConcluded(false);
+      return leap(lab, 1, stopAt(to));
+    }
     screen.playAt(new RoundPace(branch, time, to, round.at, () => lab.pause()));
-    modes.setRoundTarget(to);
+    modes.beginPress(to, reading);
   };
   return modes.keepingRoundTarget(() => screen.act(run, task, undefined));
 }

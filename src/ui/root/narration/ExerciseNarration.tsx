@@ -65,7 +65,7 @@ function explanation({ challenge, task }: Exercise, language: Language): string 
 /** Whether the exercise's own sentence takes the place of the round's. Otherwise it is repeated beside the round. */
 function useCaption({ start, key }: Exercise, { part, reached, changed, obstacle }: ExerciseState): boolean {
   const { current, ending } = useRound();
-  const seq = useControl(({ roundTarget, lab }) => roundTarget ?? lab.store.getState().cursor);
+  const seq = useControl(({ toldEvent }) => toldEvent);
   if (ending !== null || part === 'question' || part === 'watching') return false;
   const event = part === 'result' ? key!.seq : reached;
   if (event === null) return seq === lastSeq(start) || (changed ?? obstacle) !== null;

@@ -49,8 +49,7 @@ function useAnswer(): Answer | null {
   const round = useRound().current?.round;
   const { branch } = useNow();
   const caption = useCaptionEvent(round);
-  // Some answers need the event itself, which a round that is still playing has not reached.
-  const known = Math.min(caption ?? round?.to ?? 0, branch.moments.length - 1);
+  const known = caption ?? round?.to ?? 0;
   return useMemo(() => {
     if (reading === null) return null;
     const { voice } = reading;

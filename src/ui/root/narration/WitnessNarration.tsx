@@ -37,7 +37,7 @@ export function WitnessNarration() {
   const [strings, words] = [useStrings(cardStrings), useStrings(askStrings)];
   const language = useLabState((state) => state.language);
   const { branch, cursor } = useNow();
-  const seq = useControl((now) => now.roundTarget) ?? cursor;
+  const seq = useControl((now) => now.toldEvent);
   const isOver = useControl((now) => now.isConcluded);
   const witness = witnessIn(branch);
   if (witness === undefined) return <RoundNarration />;

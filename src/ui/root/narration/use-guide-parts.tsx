@@ -10,7 +10,7 @@ import { useControl } from '#ui/run/use-controller.ts';
 import { useRound } from '#ui/run/use-round.ts';
 import { GlossaryText } from '#ui/shared/glossary/GlossaryText.tsx';
 import { useMedia } from '#ui/shared/hooks/use-media.ts';
-import { useLabState, useStrings } from '#ui/shared/use-lab.ts';
+import { useStrings } from '#ui/shared/use-lab.ts';
 import { QuestionOptions, QuestionText, SkipQuestion } from './Question.tsx';
 import styles from './narration.module.css';
 import { Say, type GuideParts } from './RoundNarration.tsx';
@@ -74,8 +74,7 @@ function usePlaces({ guide: { stops, tasks }, store }: GuidePlayer, shown: Guide
 export function useGuideParts(player: GuidePlayer, wording: Wording): GuideParts & { readonly text: string } {
   const strings = useStrings(narrationStrings);
   const state = useStore(player.store);
-  const cursor = useLabState((now) => now.cursor);
-  const shown = player.captionAt(useControl((now) => now.roundTarget) ?? cursor);
+  const shown = player.captionAt(useControl((now) => now.toldEvent));
   const { phase, answer } = state;
   const question = player.isAsking() ? state.question : null;
   useAnswerBySelection(player);

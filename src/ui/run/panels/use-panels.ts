@@ -6,7 +6,7 @@ import type { Panel } from '#model/panels/panels.ts';
 import type { View } from '#model/view.ts';
 import type { Moment } from '#model/world.ts';
 import { useNow } from '#ui/run/now.ts';
-import { useRound, useTopics } from '#ui/run/use-round.ts';
+import { usePicturedRound, useTopics } from '#ui/run/use-round.ts';
 import { useLabState, useView } from '#ui/shared/use-lab.ts';
 
 /** The latest result of each view. Several components ask for the same event, and a long log is costly to describe. */
@@ -52,7 +52,7 @@ export function usePanelBeforeRound<P extends Panel>(
   const view = useView();
   const language = useLabState((state) => state.language);
   const { branch, cursor } = useNow();
-  const { current, ending } = useRound();
+  const { current, ending } = usePicturedRound();
   const round = current?.round;
   const start = round === undefined ? -1 : which === 'in progress' && cursor > round.to ? round.to : round.from - 1;
   // Nothing is new at the conclusion.
