@@ -8,9 +8,9 @@ import type { Groups } from '#ui/run/stage/links/groups.ts';
 import { chipsIn, type Entry } from '#ui/run/stage/nodes/chips.ts';
 import { stageStrings } from '#ui/run/stage/strings/en.ts';
 import { rightOf } from '#ui/run/stage/geometry/route.ts';
-import { layoutTorn, layoutWhole, type Plan } from './ground-layout.ts';
+import { layoutHealed, layoutTorn, layoutWhole, type Plan } from './ground-layout.ts';
 import { sideLabelOf, type Member } from './side-label.ts';
-import { sidesOf, type Cast } from './sides.ts';
+import { latestSidesOf, sidesOf, type Cast } from './sides.ts';
 
 const names = (letter: string, count: number): string[] => Array.from({ length: count }, (_, i) => `${letter}${i + 1}`);
 const castOf = (servers: number, clients: number, resource: string | null = null): Cast => ({
@@ -140,6 +140,21 @@ test.each([3, 5])('a tear around one of %i servers keeps their heights, and thei
       expect(Math.abs(torn.places[id]!.x - whole.places[id]!.x)).toBeLessThan(room.width / 3);
     }
   }
+});
+
+test('servers and clients keep their places when a partition heals', () => {
+  const plan: Plan = { cast: castOf(5, 2), shape: 'circle', hasValues: false };
+  const sides = [
+    ['n1', 'n2', 'c1'],
+    ['n3', 'n4', 'n5', 'c2'],
+  ];
+  const moments = [{}, cutBetween(sides), {}, {}].map((links) => ({ world: { links } as World }));
+  expect([0, 1, 3].map((seq) => latestSidesOf(plan.cast, moments, seq))).toEqual([null, sides, sides]);
+  const whole = layoutWhole(ROOMS[0]!, plan);
+  const torn = layoutTorn(ROOMS[0]!, plan, sides, whole);
+  const { places, grounds } = layoutHealed(torn, whole);
+  expect([places, grounds?.length]).toEqual([torn.places, 1]);
+  expect(places).not.toEqual(whole.places);
 });
 
 test('a message between two points that coincide still has a side for its label', () => {

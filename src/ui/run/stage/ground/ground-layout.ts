@@ -69,6 +69,11 @@ export function layoutTorn(room: Room, plan: Plan, sides: Groups, whole: Layout)
   return cost < COST.misfit ? finish() : unmoved;
 }
 
+/** The nodes keep the places that they had during the partition, on one ground. */
+export function layoutHealed(torn: Layout, whole: Layout): Layout {
+  return torn.grounds === undefined ? whole : { ...torn, grounds: whole.grounds!, hasDetours: true };
+}
+
 interface Attempt {
   readonly cost: number;
   /** Adds the tags and the slots for notes, which only the chosen attempt needs. */

@@ -1,6 +1,6 @@
 /** The sides of a partition, with the clients and the shared resource that belong to each. */
 import type { NodeId } from '#model/protocol.ts';
-import type { World } from '#model/world.ts';
+import type { Moment, World } from '#model/world.ts';
 import { groupsOf, isCut, type Groups } from '#ui/run/stage/links/groups.ts';
 
 /** The nodes of a run. */
@@ -30,6 +30,17 @@ export function sidesOf({ servers, clients, resource }: Cast, links: World['link
     ),
   ];
   return join(join(groupsOf(servers, apart), clients), resource === null ? [] : [resource]);
+}
+
+/** The sides of the last partition up to event `seq`, even if it has healed. Null if there has been none. */
+export function latestSidesOf(cast: Cast, moments: readonly Pick<Moment, 'world'>[], seq: number): Groups | null {
+  for (let at = seq; at >= 0; at--) {
+    const { links } = moments[at]!.world;
+    if (at < seq && links === moments[at + 1]!.world.links) continue;
+    const sides = sidesOf(cast, links);
+    if (sides.length > 1) return sides;
+  }
+  return null;
 }
 
 /** Whether two nodes are on different sides. */
