@@ -84,10 +84,10 @@ test('the placement lesson can be completed, and its progress exported, reset an
 test('the short course survives a reload, and leads on to the challenges', async ({ lab, page }) => {
   await lab.open('#/learn');
   await page.getByRole('link', { name: 'Adding a node', exact: true }).click();
-  await expect(page.getByText('Lesson 10 of 10')).toBeVisible();
+  await expect(page.getByText('Lesson 11 of 11')).toBeVisible();
   await expect(page).toHaveURL(/#lesson=adding-a-node$/);
   await page.reload();
-  await expect(page.getByText('Lesson 10 of 10')).toBeVisible();
+  await expect(page.getByText('Lesson 11 of 11')).toBeVisible();
   await page.getByRole('button', { name: 'Ring 20%, mod N 80%' }).click();
   await page.getByRole('button', { name: 'Add the node' }).click();
   await page.getByRole('link', { name: 'Go on to the challenges' }).click();

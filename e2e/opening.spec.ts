@@ -84,7 +84,9 @@ test.describe('with reduced motion', () => {
           expect(await stage.boundingBox()).toEqual(box);
         }
       };
-      await pressThrough([PROBLEM, 'Each ring', 'Two votes', 'A client', 'A majority', 'Only now', 'Now crash']);
+      await pressThrough(['Each ring', 'Two votes', 'A client', 'A majority', 'Only now', 'Now crash']);
+      await expect(page.locator('[data-part=log-key]')).toHaveText(/^x not committed yetx committed$/);
+      await expect(stage).not.toContainText(/follower|term \d|Append/, { useInnerText: true });
       expect(page.url()).not.toContain('#');
       await stage.getByRole('button', { name: /n3.*leader/ }).click();
       await crash(page).click();
@@ -92,6 +94,7 @@ test.describe('with reduced motion', () => {
       await expect(page).toHaveURL(/#s=/);
       await pressThrough(['n1 times out', 'n1 leads term 2', 'That is consensus']);
       await expect(button(page, 'Partition')).toBeVisible();
+      await expect(page.locator('[data-actions] > button').first()).toHaveText('Why a majority?');
       await button(page, 'Compare the protocols').click();
       await expect(page).toHaveURL(/\?overview$/);
     });

@@ -25,6 +25,17 @@ test('the stage and the task name a rule that is off, and Switch on can be undon
   await expect(lab.guide).toContainText(`The rule is “${RULE}”.`);
 });
 
+test('without the majority rule, a healthy run reports no harm and leads to the lesson', async ({ lab, page }) => {
+  await lab.open('#/raft/election-and-write');
+  await lab.openRules();
+  await page.getByRole('switch', { name: 'A quorum is a majority' }).click();
+  await expect(page.locator(LABEL)).toBeVisible();
+  while (await lab.canGoOn()) await lab.goOn();
+  await expect(lab.narration).toContainText('Nothing went wrong in this run.');
+  await page.getByRole('button', { name: /^Watch it fail/ }).click();
+  await expect(page.getByRole('heading', { name: /Why a majority\?/ })).toBeVisible();
+});
+
 test('two rules that are off become a menu, and a saved picture names both', async ({ lab, page }) => {
   await lab.open('#/raft/figure-8-broken');
   await lab.openRules();

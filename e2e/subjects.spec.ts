@@ -74,7 +74,7 @@ test.describe('with reduced motion', () => {
     skipUnlessSampled();
     await lab.open('#/learn');
     await page.getByRole('link', { name: /^Figure 8/ }).click();
-    await expect(page.getByRole('heading', { name: /^Lesson 6 of 10 · Figure 8/ })).toBeVisible();
+    await expect(page.getByRole('heading', { name: /^Lesson 7 of 11 · Figure 8/ })).toBeVisible();
     await page.getByRole('button', { name: 'All lessons' }).click();
     await page.getByRole('link', { name: /^9 ?Figure 8/ }).click();
     await expect(page.getByRole('heading', { name: /^Lesson 9 · Figure 8/ })).toBeVisible();

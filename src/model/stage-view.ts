@@ -16,6 +16,8 @@ export interface Label {
   readonly digest?: string;
   /** Marks a message that a correct server would not have sent. */
   readonly isLie?: true;
+  /** Leaves out the protocol's name for the message. */
+  readonly hidesName?: true;
 }
 
 export interface ShownValue extends Label {

@@ -66,6 +66,8 @@ export interface LogPanel extends PanelBase {
   readonly type: 'logs';
   /** The heading of the first column, if it is not 1. Cells count from 1 all the same. */
   readonly firstIndex?: number;
+  /** For beginners: a cell is either committed or not, and nothing else is marked. */
+  readonly isPlain?: true;
   readonly rows: readonly LogRow[];
   /**
    * A line below the grid that says whether the leader may commit an entry by counting copies, and if not, why. After a

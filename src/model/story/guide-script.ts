@@ -26,6 +26,8 @@ type TaskTexts = Pick<Task, 'ask' | 'hint' | 'now' | 'other' | 'never'> & {
 } & ({ readonly button: GuideText; readonly actions?: never } | { readonly actions: Texts; readonly button?: never });
 
 export interface GuideTexts {
+  readonly opening?: GuideText;
+  readonly openingMore?: GuideText;
   readonly question?: QuestionTexts;
   readonly stops?: StopTexts;
   readonly tasks?: Texts<TaskTexts>;
@@ -109,7 +111,9 @@ export function defineGuides<T extends GuideTextTable>(
 export function assembleGuide(script: GuideScript, texts: GuideTexts, base?: Guide): Guide {
   const stops = script.stops ? assembleStops(script.stops, texts.stops!) : (base?.stops ?? []);
   const question = script.question ? assembleQuestion(script.question, texts.question!, stops) : base?.question;
+  const { opening, openingMore = '' } = texts;
   return {
+    ...(opening !== undefined && { opening, openingMore }),
     ...(question && { question }),
     stops,
     tasks: script.tasks

@@ -110,7 +110,10 @@ export interface Guide {
   };
 }
 
-/** The guide of a first visit, which follows the first story. A plugin returns it only when asked for this name. */
+/**
+ * The guide of a first visit, which follows the first story. A plugin returns it only when asked for this name.
+ * While it plays, this is also the only topic of the plugin's views, which then leave out what it does not explain.
+ */
 export const INTRODUCTION = 'introduction';
 
 /** A plugin's guides, by scenario. */

@@ -56,8 +56,12 @@ test('the manual lists every lesson with its number and title, and the short cou
   expect(table.match(/\d+\. .+?`\)/g)).toEqual(expected);
 });
 
-test('ten lessons make the short course', () => {
-  expect(COURSE.filter(({ core }) => core).map(({ number }) => number)).toEqual([1, 3, 4, 6, 8, 9, 12, 15, 21, 27]);
+test('eleven lessons make the short course', () => {
+  expect(COURSE.filter(({ core }) => core).map(({ number }) => number)).toEqual([1, 3, 4, 41, 6, 8, 9, 12, 15, 21, 27]);
+});
+
+test('every number up to the last belongs to one lesson', () => {
+  expect(COURSE.map(({ number }) => number).toSorted((a, b) => a - b)).toEqual(COURSE.map((_, index) => index + 1));
 });
 
 test.each(LANGUAGES)('no explanation in %s has more than 60 words, or 75 in a translation', (language) => {

@@ -1,7 +1,7 @@
 /** The lessons in order, and the run that each one uses. Their ids appear in links and in stored progress. */
 import type { GuideTexts } from '#model/story/guide-script.ts';
 import type { Variation } from '#model/story/guide.ts';
-import type { Millis } from '#model/protocol.ts';
+import type { Millis, RuleId } from '#model/protocol.ts';
 import type { Scenario } from '#model/trace.ts';
 
 export type PartId =
@@ -30,7 +30,11 @@ interface Outline {
   readonly plain?: { readonly changes: Variation; readonly disks?: Scenario['disks'] } | undefined;
   /** The time at which the lesson opens, if the picture is too busy just before its last planned action. */
   readonly begins?: Millis;
-  /** Set for the ten lessons of the short course. */
+  /** The rule whose purpose it shows. A run that lacks the rule and comes to no harm offers this lesson. */
+  readonly explains?: RuleId;
+  /** Set for a lesson that was inserted later. The others are numbered in order, and keep their numbers. */
+  readonly number?: number;
+  /** Set for the lessons of the short course. */
   readonly core?: true;
 }
 
@@ -51,7 +55,7 @@ const diskWith = (...terms: readonly number[]) => ({
   log: terms.map((term) => ({ term, command: `put x ${term}` })),
 });
 
-/** Add new lessons at the end, because `grade` also accepts a lesson by its number. */
+/** In the order of study. A new lesson needs the next free `number`, because `grade` also accepts a lesson by its number. */
 const OUTLINES = {
   'acknowledged-write': { part: 'copies', core: true, opens: 'ring/stale-read', plain: PLAIN_REPLICAS },
   'slow-replica': {
@@ -74,6 +78,20 @@ const OUTLINES = {
     opens: 'raft/replication',
     changes: 'without request c1 put; without request c1 append',
     plain: PLAIN_RAFT,
+  },
+  'why-majority': {
+    part: 'raft',
+    number: 41,
+    explains: 'majority-quorum',
+    core: true,
+    opens: 'raft/minority-leader',
+    changes: lines(
+      'rule majority-quorum off; without fire; without request; without partition; without heal',
+      // n5 has stepped down by the last stop, so only the shared server has a crown.
+      'set checkQuorum true; set electionTimeout 500',
+      'at 1 partition n1,n2,c1 | n3,n4,n5,c2; at 100 fire n1 election; at 100 fire n5 election',
+      'at 300 request c2>n5 put x 2; at 400 request c1>n1 put x 1',
+    ),
   },
   'cluster-size': {
     part: 'raft',
@@ -204,9 +222,12 @@ export interface Lesson extends Outline {
   readonly number: number;
 }
 
-export const COURSE: readonly Lesson[] = (Object.keys(OUTLINES) as LessonId[]).map((id, i) => ({
+const IDS = Object.keys(OUTLINES) as LessonId[];
+const NUMBERED_IN_ORDER = IDS.filter((id) => !('number' in OUTLINES[id]));
+
+export const COURSE: readonly Lesson[] = IDS.map((id) => ({
   id,
-  number: i + 1,
+  number: NUMBERED_IN_ORDER.indexOf(id) + 1,
   ...OUTLINES[id],
 }));
 

@@ -102,6 +102,25 @@ export const raftScripts: Scripts = {
     tasks: {},
   },
   majority: majorityScript(2, ['n1', 'n2', 'n3']),
+  'why-majority': {
+    question: { before: 'twoLeaders', options: { largerSide: 'else', both: 'reply c1.1 ok' } },
+    stops: {
+      split: 'cut n1>n3',
+      twoLeaders: 'broken ElectionSafety',
+      c2Writes: 'reply c2.1 ok',
+      c1Writes: 'reply c1.1 ok',
+    },
+    tasks: {
+      ruleOn: {
+        does: 'rule majority-quorum on',
+        stops: { oneLeader: 'leads n5', oneWrite: 'note client-pauses c1' },
+      },
+      moveServer: {
+        does: 'heal; partition n1,n2,n3,c1 | n4,n5,c2',
+        stops: { shared: 'note committed n3' },
+      },
+    },
+  },
   'cluster-size': clusterSizeScript('note client-no-answer c1 seq=3'),
   'paused-leader': {
     question: {

@@ -1,5 +1,6 @@
 /** Checks every guide against its run: each caption appears, in order, at the event that it describes. */
 import { expect, test } from 'vitest';
+import { lessonNamed } from '#app/learn/course/course.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Guide } from '#model/story/guide.ts';
 import { plugins } from '#protocols/index.ts';
@@ -68,6 +69,7 @@ function presetOf({ scenarios }: ProtocolPlugin, id: string) {
 }
 
 function canOpen(opens: string): boolean {
+  if (opens.startsWith('#lesson=')) return lessonNamed(opens.split('=')[1]!) !== undefined;
   if (opens.startsWith('#')) return pageNames.some((name) => opens.split('?')[0] === `#${name}`);
   const [name, id] = opens.split('/');
   const plugin = all.find(({ protocol }) => protocol.name === name);

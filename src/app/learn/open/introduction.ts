@@ -35,11 +35,8 @@ export async function startIntroduction(lab: Lab): Promise<void> {
   if (controller.isAnimated) playRounds(controller, true);
 }
 
-/** The first caption states the problem, so it is on screen from the start. */
 async function loadGuide(plugin: ProtocolPlugin, language: Language): Promise<Guide> {
-  const guide = (await plugin.guides!(INTRODUCTION))[language][INTRODUCTION]!;
-  const { say, more = '' } = guide.stops[0]!;
-  return { ...guide, opening: say, openingMore: more };
+  return (await plugin.guides!(INTRODUCTION))[language][INTRODUCTION]!;
 }
 
 function isWatched(lab: Lab): boolean {

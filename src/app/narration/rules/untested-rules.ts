@@ -26,3 +26,14 @@ export function findUntestedRules(
     ({ id, kind }) => kind === 'switched-off' && !hasFailed(id) && !isOffByDesign(id),
   );
 }
+
+/** The rules whose absence is all that is wrong with a healthy cluster: only properties that show a risk have failed. */
+export function findRisksOnly(branch: Branch, { failed, event }: Conclusion, language: Language): readonly RuleOff[] {
+  const { nodes, links } = branch.moments[event]!.world;
+  const isHealthy =
+    Object.values(nodes).every(({ status }) => status === 'up') && !Object.values(links).some(({ cut }) => cut);
+  if (!isHealthy || failed.length === 0) return [];
+  return rulesOff(branch, language).filter(({ id }) =>
+    branch.plugin.rules.some((rule) => rule.id === id && failed.every((property) => rule.risks?.includes(property))),
+  );
+}

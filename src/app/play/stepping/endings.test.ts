@@ -24,6 +24,7 @@ import { pressOn } from '#testing/narration/presses.ts';
 import { sample } from '#testing/vitest/sample.ts';
 import { presetOf } from '#testing/runs/scenario-run.ts';
 import { controllerOf } from './controller.ts';
+import { tellConclusion } from './told-conclusion.ts';
 
 const pointOf = ({ story, branch, stops }: Leg, seq = stops.at(-1)!) => story.reading.point(branch, seq)?.text;
 
@@ -41,6 +42,17 @@ test('switching off any rule, however new, rules out the description', async () 
   expect(pointOf(leg)).toContain('hinted handoff');
   for (const { id } of ring.rules)
     expect(pointOf({ ...leg, branch: { ...branch, scenario: { ...branch.scenario, off: [id] } } })).toBeUndefined();
+});
+
+test('without the majority rule, a healthy run says that nothing went wrong, and a harmed one does not', async () => {
+  const tell = ({ branch, ...leg }: Leg) =>
+    tellConclusion(leg.story.reading, { ...branch, plugin: raft }, finaleOf({ ...leg, branch }).conclusion, true);
+  const healthy = tell(await switchOff(await playStory('raft', 'election-and-write'), 'majority-quorum'));
+  expect([healthy.told.text, healthy.told.rank]).toEqual(['Nothing went wrong in this run.', 'state']);
+  expect(healthy.told.facts[1]!.text).toContain('was put at risk');
+  expect(healthy.untested.map(({ id }) => id)).toEqual(['majority-quorum']);
+  const split = tell(await switchOff(await playStory('raft', 'minority-leader'), 'majority-quorum'));
+  expect([split.told.rank, split.untested]).toEqual(['harm', []]);
 });
 
 test('a rule is untested if it was switched off and nothing was violated', async () => {

@@ -5,8 +5,7 @@ import { raftIntroStrings } from '#protocols/raft/strings/en-guides-intro.ts';
 export const introGuides = defineGuides(raftIntroStrings, {
   introduction: {
     stops: {
-      problem: 'note asks-for-votes',
-      votes: 'note vote-granted n1',
+      votes: 'note asks-for-votes',
       electionWon: 'note election-won',
       leaderStores: 'note synced index=2',
       committed: 'note committed index=2',
@@ -20,6 +19,6 @@ export const introGuides = defineGuides(raftIntroStrings, {
         stops: { timerExpires: 'note asks-for-votes', survived: 'note commit-learned index=3' },
       },
     },
-    next: { partition: 'raft/minority-leader', overview: '#home?overview' },
+    next: { majority: '#lesson=why-majority', partition: 'raft/minority-leader', overview: '#home?overview' },
   },
 });

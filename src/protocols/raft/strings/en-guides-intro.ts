@@ -4,22 +4,20 @@ import { defineStrings } from '#model/language.ts';
 
 export const en = {
   introduction: {
+    opening: 'How can three servers agree on their data when any of them can crash?',
+    openingMore: 'That is the consensus problem. Each server’s data is a list of writes, its log.',
     stops: {
-      problem: {
-        say: 'How can three servers agree on their data when any of them can crash?',
-        more: 'That is the consensus problem. Raft solves it with a leader.',
-      },
       votes: {
-        say: 'Each ring is a timer. {sender} timed out first and called an election.',
-        more: 'Every election starts a new term, with its own colour.',
+        say: 'Each ring is a timer. {node}’s ran out first, so it asks the others to vote for it.',
+        more: 'The winner will be in charge, as the leader.',
       },
       electionWon: {
-        say: 'Two votes of three are a majority, so {node} leads term {epoch}.',
-        more: 'It announces itself with an empty entry, the no-op.',
+        say: 'Two votes of three are more than half, a majority. {node} is the leader.',
+        more: 'It announces itself by adding an empty box to every log.',
       },
       leaderStores: {
         say: 'A client writes x = 1. The leader adds it to its log and sends out copies.',
-        more: 'Each row of boxes is one server’s log.',
+        more: 'A dashed box is not final, or committed, yet.',
       },
       committed: { say: 'A majority has stored x = 1, so it is committed.', more: 'No later leader can undo it.' },
       acknowledged: 'Only now does the client hear that its write succeeded.',
@@ -30,10 +28,13 @@ export const en = {
         button: 'Crash',
         now: '{on} is down, so nothing resets the other timers.',
         stops: {
-          timerExpires: '{node} times out and asks for votes.',
+          timerExpires: {
+            say: '{node} times out and asks for votes.',
+            more: 'Every election starts a new term, with its own colour.',
+          },
           survived: {
             say: '{leader} leads term {epoch}, and x = 1 has survived.',
-            more: 'Only a server with every committed entry can win.',
+            more: 'Only a server with every committed write can win.',
           },
         },
       },
@@ -42,7 +43,7 @@ export const en = {
       'That is consensus: the servers agree on one log, even when one of them fails.',
       'Paxos, ZAB, two-phase commit and the hash ring are in the tabs above.',
     ],
-    next: { partition: 'Split the network', overview: 'Compare the protocols' },
+    next: { majority: 'Why a majority?', partition: 'Split the network', overview: 'Compare the protocols' },
   },
 } satisfies GuideTextTable;
 

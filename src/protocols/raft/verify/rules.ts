@@ -12,6 +12,7 @@ const RULES = {
   'majority-quorum': {
     source: 'Raft §3.4',
     guards: ['ElectionSafety', 'CommittedOnQuorum', 'Electable'],
+    risks: ['CommittedOnQuorum', 'Electable'],
     isEssential: true,
   },
   'persist-vote': { source: 'Raft figure 3.1', guards: ['ElectionSafety', 'VoteOnce', 'MessageOnDisk', 'Monotone'] },

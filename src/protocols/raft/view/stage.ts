@@ -12,6 +12,7 @@ import { raftStageStrings } from '#protocols/raft/strings/stage.ts';
 import { raftCommands } from '#protocols/raft/text/commands.ts';
 import type { RaftObserved } from '#protocols/raft/verify/observer.ts';
 import { memoryOf, writtenOf } from '#protocols/raft/verify/records.ts';
+import { isForBeginners, plainSummary } from './plain.ts';
 import { entryLabel, raftMessageLabel } from './stage-messages.ts';
 import { noteOf } from './stage-notes.ts';
 import { awaitedIndex, readTally, tallyIn } from './tally.ts';
@@ -23,7 +24,7 @@ export const raftStageView = defineStageView<State, Message, Durable, RaftObserv
   return {
     ...operations,
     hasValuesInPicture: true,
-    server(record, node, { configs }) {
+    server(record, node, { configs }, topics) {
       const state = memoryOf(record);
       const latest = state ?? writtenOf(record);
       if (latest === null) return { values: replicaValues(words, {}, []) };
@@ -33,6 +34,8 @@ export const raftStageView = defineStageView<State, Message, Durable, RaftObserv
       const labels = unapplied.map((entry) => entryLabel(words, entry, labelOf));
       const values = replicaValues(words, toObject((state ?? snapshot).machine.store), labels);
       if (state === null) return { values };
+      if (isForBeginners(topics))
+        return plainSummary({ values, showsTimer: true, ...quorumOf(state) }, state, strings.copies);
       // A removed server may never receive the entry that removes it.
       const memberships = configs.map(({ config }) => membersOf(config).includes(node));
       // The members that a forced cluster has left behind go on as the old cluster.
@@ -58,10 +61,13 @@ export const raftStageView = defineStageView<State, Message, Durable, RaftObserv
         : noteOf({ node, state, moment, recent, observed, strings: strings.notes, words });
     },
     decision: (fact) => fact && { kind: 'entry', value: String(fact.slot) },
-    message: (message) =>
-      isClientCall(message) || isClientAnswer(message)
-        ? clientMessageLabel(words, operations, message)
-        : raftMessageLabel(message, language, labelOf),
+    message(message, topics) {
+      if (isClientCall(message) || isClientAnswer(message)) return clientMessageLabel(words, operations, message);
+      const label = raftMessageLabel(message, language, labelOf);
+      if (!isForBeginners(topics)) return label;
+      const isNoOp = message.type === 'AppendEntries' && message.entries.every(({ kind }) => kind === 'no-op');
+      return { ...label, ...(isNoOp && { text: strings.plainNoOp }), hidesName: true };
+    },
   };
 });
 

@@ -13,6 +13,7 @@ import type { RaftStrings } from '#protocols/raft/strings/en.ts';
 import type { ViewStrings } from '#protocols/raft/strings/en-view.ts';
 import { entriesText, messageView } from './message-view.ts';
 import { decisionName, raftPanels, shownRole, TONES } from './panels.ts';
+import { isForBeginners, plainLogs } from './plain.ts';
 
 export function raftView(strings: RaftStrings): View<State, Message, Durable, RaftObserved> {
   return viewOf({
@@ -21,7 +22,10 @@ export function raftView(strings: RaftStrings): View<State, Message, Durable, Ra
     server: (record) => serverView(record, strings.view),
     message: (message) => messageView(message, strings),
     valueText: messageView.valueTextIn(strings.view),
-    panels: (moment, observed, run) => raftPanels(moment, observed, strings.view, run),
+    panels: (moment, observed, run, _, topics) =>
+      isForBeginners(topics)
+        ? [plainLogs(moment, observed, strings.view)]
+        : raftPanels(moment, observed, strings.view, run),
     asksAboutElections: true,
     decision: (fact) => (fact.type === 'decides' ? decisionName(fact.slot, fact.epoch) : null),
   });

@@ -86,11 +86,12 @@ export function LessonButtons({ lesson, step, close }: Omit<Props, 'children'>) 
  * there is no next lesson or this one is embedded.
  */
 export function useNextLesson(lesson: ShownLesson): (() => void) | null {
-  const { number, hideWhy } = lesson;
+  const { hideWhy } = lesson;
   const lab = useLab();
   const short = useShortCourse(lesson);
+  const later = COURSE.slice(COURSE.findIndex(({ id }) => id === lesson.id) + 1);
   // The placement lesson has no run, but a page of its own.
-  const available = COURSE.slice(number).filter(({ opens }) => (opens === null ? !isSavedPage : hasSubject(opens)));
+  const available = later.filter(({ opens }) => (opens === null ? !isSavedPage : hasSubject(opens)));
   const next = available.find(({ core }) => core === true || !short);
   if (next === undefined || lab.store.getState().embedded) return null;
   return () => void openLesson(lab, plugins(), next, { hideWhy });

@@ -2,7 +2,7 @@
 import { useStore } from 'zustand';
 import type { GuidePlayer } from '#app/learn/guide/guide-player.ts';
 import type { GuideDisplay } from '#app/learn/guide/guide-state.ts';
-import { joinSentences } from '#base/prose.ts';
+import { joinSentences, withFullStop, withoutFullStop } from '#base/prose.ts';
 import type { Round } from '#model/story/story.ts';
 import { guideStrings } from '#ui/run/guide/strings/en.ts';
 import { useAnswerBySelection } from '#ui/run/guide/use-answer-by-selection.ts';
@@ -48,8 +48,9 @@ function useHint(player: GuidePlayer, shown: GuideDisplay | null, { verdict }: W
   const isTouch = useMedia('(pointer: coarse)');
   const stageHint = useStageHint(player);
   if (shown === null) return '';
-  const lines = [shown.right === null ? '' : verdict(shown.right), (shown.phase === 'task' && stageHint) || shown.hint];
-  const hint = joinSentences(lines.filter((line) => line !== ''));
+  const more = (shown.phase === 'task' && stageHint) || shown.hint;
+  const result = shown.right === null ? '' : verdict(shown.right);
+  const hint = result && more ? joinSentences([withFullStop(withoutFullStop(result)), more]) : result || more;
   return isTouch ? forTouch(hint) : hint;
 }
 

@@ -21,7 +21,7 @@ const SLICE_MS = 8;
 /** These multiply the scores of the subject on screen, and of the kinds that a question asks for. */
 const ON_SCREEN = 1.1;
 const ASKED_KIND = 1.4;
-/** Multiplies the scores of all subjects' entries in a question about using the lab. */
+/** Multiplies the scores of entries that answer another kind of question, such as a subject's in one about using the lab. */
 const OFF_TOPIC = 0.6;
 /** “How do I …” is usually answered by a section of the guide to the page, and not by the reference. */
 const GUIDE_SECTION = 2.1;
@@ -119,6 +119,8 @@ export class Catalogue {
       if (kind === 'command' && hasSeveralWords(typed) && asTyped(title).startsWith(typed)) return TYPED_COMMAND;
       if (wantsManual && id.startsWith('docs:guide#')) return GUIDE_SECTION;
       if (isAboutUsage && subject !== null) return OFF_TOPIC;
+      // Without its stop words, “Why a majority?” would also answer “what is a majority”.
+      if (kind === 'lesson' && /[?？]$/.test(title) && asks(definitions)) return OFF_TOPIC;
       return (subject === onScreen ? ON_SCREEN : 1) * (asked.includes(kind) ? ASKED_KIND : 1);
     });
     return wantsManual ? withManualBeforeScenarios(results) : results;

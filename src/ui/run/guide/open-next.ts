@@ -16,9 +16,10 @@ export function skipIntroduction(lab: Lab): void {
   openNext(lab, lab.store.getState().plugin.protocol.name);
 }
 
-/** `opens` is a value such as `raft/figure-8`, `zab`, `#rules` or `review` (the next question of a review round). */
+/** `opens` is a value such as `raft/figure-8`, `zab`, `#rules`, `#lesson=majority` or `review` (the next question of a review round). */
 export function openNext(lab: Lab, opens: string): void {
   if (opens === 'review') return void import('#app/learn/review/series.ts').then(({ askNext }) => askNext(lab));
+  if (opens.startsWith('#lesson=')) return void (location.hash = opens);
   // `guides.test.ts` checks that every guide names a page that exists.
   const [page = '', query] = opens.slice(1).split('?');
   if (opens.startsWith('#')) return lab.openDialog({ type: page as PageName, ...(query !== undefined && { query }) });

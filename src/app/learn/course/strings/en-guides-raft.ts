@@ -48,6 +48,44 @@ export const raftTexts = {
       },
     },
   },
+  'why-majority': {
+    question: {
+      ask: 'Each client will write its own value of x. Whose write succeeds?',
+      options: { largerSide: 'Only c2’s, on the larger side', both: 'Both' },
+    },
+    stops: {
+      split: 'The network splits into two servers and three. No message can cross.',
+      twoLeaders: 'Two votes are enough, so each side elects its own leader: n1 and n5.',
+      c2Writes: 'c2 writes x = 2. Its side commits that, and c2 hears that it succeeded.',
+      c1Writes: {
+        say: 'c1 writes x = 1, and succeeds too. The two sides have committed different values.',
+        more: 'Each value should be final, but the logs can agree again only if one is lost.',
+      },
+    },
+    tasks: {
+      ruleOn: {
+        ask: 'Now require a majority, three of five, and repeat the same split.',
+        button: 'Run with the rule',
+        stops: {
+          oneLeader: 'n5 wins with three votes. n1 can get only two, so its side has no leader.',
+          oneWrite: {
+            say: 'x = 2 is committed, but c1 has to wait. Only one side can write.',
+            more: 'Five servers cannot make two separate groups of three.',
+          },
+        },
+      },
+      moveServer: {
+        ask: 'n1 and n2 need a third server for a majority. Give them n3.',
+        button: 'Move n3 to their side',
+        stops: {
+          shared: {
+            say: 'Look at n3: it is in both majorities, so it has brought x = 2 along.',
+            more: 'Any two majorities share a server. It votes only for a leader that has what was committed.',
+          },
+        },
+      },
+    },
+  },
   'cluster-size': {
     question: {
       ask: 'How many servers can be down while writes still succeed?',

@@ -37,6 +37,13 @@ export const lessons: { readonly [id in LessonId]: LessonTexts } = {
       'Each box in a log is an entry, and committing it makes it final. Entry 1 is n1’s empty no-op. The small dots between the servers are routine messages, such as heartbeats.',
     why: 'An entry is safe once the leader that created it has stored it on a majority. Any two majorities overlap, so every later leader needs a vote from a server that has the entry, and that server rejects candidates without it. For an entry from an earlier term, counting copies is not enough.',
   },
+  'why-majority': {
+    title: 'Why a majority?',
+    aim: 'See what happens if fewer than half of the servers may decide.',
+    background:
+      'Raft normally needs three of these five servers to elect a leader or commit a write. In this run, that rule is off, and two are enough.',
+    why: 'Two groups of two need not share a server, so each can decide without hearing of the other. Any two majorities do share one: here, n3 was in both. That server cannot be on both sides of a split, and it carries what one majority has committed into the next.',
+  },
   'cluster-size': {
     title: 'A cluster of four',
     aim: 'Choose the size of a cluster.',

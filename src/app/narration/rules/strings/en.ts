@@ -17,6 +17,8 @@ const en = {
   inTask: (title: string) => `The rule is “${title}”.`,
   untested: (titles: readonly string[]) =>
     `${titles.length === 1 ? `“${titles[0]}” is` : `${titles.length} rules are`} off. This run has no violation, but another may.`,
+  noHarm: 'Nothing went wrong in this run.',
+  onlyRisk: (title: string) => `“${title}” is off, so the checks report a risk. It takes a fault to do harm.`,
   watchFailure: 'Watch it fail',
   whyNeeded: 'Why is the rule needed?',
   switchOn: 'Switch on',

@@ -6,7 +6,10 @@ import type { Rule } from '#model/property.ts';
 
 /** `L` is the property names. `guards` lists the most significant property first. */
 export type RuleTable<R extends string, L extends string> = {
-  readonly [rule in R]: Pick<Rule, 'source' | 'since' | 'isEssential'> & { readonly guards: readonly L[] };
+  readonly [rule in R]: Pick<Rule, 'source' | 'since' | 'isEssential'> & {
+    readonly guards: readonly L[];
+    readonly risks?: readonly L[];
+  };
 };
 
 /** An entry of the table: `guarded('PMS §2.2', 'Agreement', 'VotesSafe')`. */

@@ -5,6 +5,8 @@ export const table = translate<typeof raftStageStrings>('raft-stage', {
   removed: '已移除',
   preVoting: '预投票中',
   noOp: 'no-op',
+  plainNoOp: '空',
+  copies: '副本',
   placeholder: (index) => `条目 ${index}`,
   preVote: '会投我吗？',
   takeOver: '请接任',

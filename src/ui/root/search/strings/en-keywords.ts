@@ -89,7 +89,8 @@ export const keywords: { readonly [id: string]: string | undefined } = {
   'lesson:figure-7':
     'can a follower with an old log become leader, which server can become leader, election restriction, up-to-date log',
   'lesson:slow-network': '2PC versus 3PC, why is 3PC not used',
-  'lesson:majority': 'why a majority, slow follower',
+  'lesson:majority': 'slow follower',
+  'lesson:why-majority': 'why a majority, why does Raft need a majority, more than half, without a majority',
   'term:lab/linearizable': 'consistency models',
   'term:lab/sequential consistency': 'consistency models',
   'term:lab/eventual consistency': 'consistency models',

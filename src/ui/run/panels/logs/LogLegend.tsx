@@ -60,7 +60,7 @@ export function LogKey(props: KeyProps) {
   const marks = useSteadyMarks(marksIn(props));
   const oldest = rows.find((row) => row.cells.length > 0)?.cells[0]?.epoch;
   if (oldest === undefined) return null;
-  const texts = { ...states, committed: key.final, unsynced: key.unsynced, fresh };
+  const texts = { ...states, committed: key.final, safe: key.safe, unsynced: key.unsynced, fresh };
   return (
     <p className={styles.key} style={sampleColour([oldest])} data-part="log-key">
       <span>{marks.includes('colour') ? key.colour(epoch) : key.number(epoch)}</span>
@@ -71,6 +71,23 @@ export function LogKey(props: KeyProps) {
             <KeySample {...{ mark, rows, oldest }} /> {texts[mark]}
           </span>
         ))}
+    </p>
+  );
+}
+
+/** It appears with the first write, whose caption explains it, and then stays the same. */
+export function PlainKey({ rows }: Pick<Props, 'rows'>) {
+  const { states } = useStrings(panelStrings).logs;
+  const write = rows.find(({ cells }) => cells.length > 1)?.cells[1];
+  if (write === undefined) return null;
+  return (
+    <p className={styles.key} style={sampleColour([write.epoch])} data-part="log-key">
+      <span>
+        <FateSample mark="open" /> {states.open}
+      </span>
+      <span>
+        <Sample mark="committed" rows={rows} /> {states.committed}
+      </span>
     </p>
   );
 }
@@ -139,7 +156,7 @@ export function LogLegend({ rows, fates, marksRound }: Props & { readonly marksR
       )}
       {argued.map((mark) => (
         <li key={mark}>
-          <FateSample mark={mark} /> {logs.states[mark]}
+          <FateSample mark={mark} /> {mark === 'safe' ? logs.safe : logs.states[mark]}
         </li>
       ))}
     </ul>

@@ -61,9 +61,11 @@ export const logs = {
   /** Explains an entry's number and colour. */
   colour: (epoch: string) => `number and colour: the entry’s ${epoch}`,
   fresh: 'committed in this round',
+  safe: 'cannot be lost: every future leader will have it, but this server does not know that it is committed',
   /** The short legend. */
   key: {
     final: 'committed',
+    safe: 'cannot be lost, but not known here as committed',
     unsynced: 'not on disk yet',
     colour: (epoch: string) => `Colour: the ${epoch}`,
     number: (epoch: string) => `Number: the ${epoch}`,

@@ -48,6 +48,44 @@ export const raftTexts = {
       },
     },
   },
+  'why-majority': {
+    question: {
+      ask: '两个客户端将各自写入不同的 x。谁的写入会成功？',
+      options: { largerSide: '只有较大一侧的 c2', both: '两个都成功' },
+    },
+    stops: {
+      split: '网络分成两侧，一侧 2 个节点，另一侧 3 个。消息无法跨越。',
+      twoLeaders: '2 票就够了，所以两侧各自选出了 Leader：n1、n5。',
+      c2Writes: 'c2 写入 x = 2。它这一侧提交了写入，c2 得知写入成功。',
+      c1Writes: {
+        say: 'c1 写入 x = 1，同样成功了。两侧提交了不同的值。',
+        more: '两个值本该都是最终结果，但日志要恢复一致，就必须丢掉一个。',
+      },
+    },
+    tasks: {
+      ruleOn: {
+        ask: '现在要求多数派，即 5 个节点中的 3 个，再重复同样的网络分区。',
+        button: '开启规则后运行',
+        stops: {
+          oneLeader: 'n5 以 3 票当选。n1 只能得到 2 票，所以它那一侧没有 Leader。',
+          oneWrite: {
+            say: 'x = 2 已提交，而 c1 只能等待。只有一侧能写入。',
+            more: '5 个节点分不出两个互不重叠的 3 节点小组。',
+          },
+        },
+      },
+      moveServer: {
+        ask: 'n1、n2 还差一个节点才是多数派。把 n3 给它们。',
+        button: '把 n3 移到它们一侧',
+        stops: {
+          shared: {
+            say: '看 n3：它同时属于前后两个多数派，所以把 x = 2 带了过来。',
+            more: '任意两个多数派都有共同的节点。它只会投票给拥有已提交内容的节点。',
+          },
+        },
+      },
+    },
+  },
   'cluster-size': {
     question: {
       ask: '最多几个节点宕机时，写入仍能成功？',

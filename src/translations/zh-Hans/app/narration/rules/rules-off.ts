@@ -17,6 +17,8 @@ export const table = translate<typeof rulesOffStrings>('rules-off', {
   inTask: (title) => `这条规则是“${title}”。`,
   untested: (titles) =>
     zh`已关闭${titles.length === 1 ? `“${titles[0]}”` : zh`${titles.length}条规则`}。本次运行没有违反性质，但其他运行可能违反。`,
+  noHarm: '这次运行没有出任何问题。',
+  onlyRisk: (title) => `“${title}”已关闭，所以检查报告了风险。出现故障时才会造成损害。`,
   watchFailure: '查看如何出错',
   whyNeeded: '为什么需要此规则？',
   switchOn: '开启',

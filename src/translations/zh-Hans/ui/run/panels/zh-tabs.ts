@@ -52,8 +52,10 @@ export const logs = {
   legend: '图例',
   colour: (epoch) => zh`数字和颜色：条目的 ${epoch}`,
   fresh: '本轮提交',
+  safe: '不会丢失：今后的每个 Leader 都会有它，但此节点还不知道它已提交',
   key: {
     final: '已提交',
+    safe: '不会丢失，但此节点尚不知已提交',
     unsynced: '尚未落盘',
     colour: (epoch) => `颜色：${epoch}`,
     number: (epoch) => `数字：${epoch}`,
