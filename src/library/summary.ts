@@ -1,5 +1,6 @@
 /** Summarises a run's outages and write times, for the command line and the library. */
 import { describeCause } from '#app/play/summary/causes.ts';
+import { describeCluster } from '#app/play/summary/cluster-text.ts';
 import { describeRun, isServed, summaryMarkdown } from '#app/play/summary/run-summary.ts';
 import { printRemark, type SavedRemark } from '#app/share/remark-lines.ts';
 import { findsLostWrites } from '#checks/lost-writes.ts';
@@ -36,6 +37,11 @@ export function summariseTrace(
       wait: wait && { client: wait.client, from: wait.from, to: wait.to, isServed: isServed(wait) },
     };
   });
-  const markdown = summaryMarkdown(summary, remarks.map(printRemark), LANGUAGE);
+  const markdown = summaryMarkdown(
+    summary,
+    describeCluster(plugin, scenario, LANGUAGE),
+    remarks.map(printRemark),
+    LANGUAGE,
+  );
   return { headline: summary.headline, outages: run.outages, periods, markdown };
 }

@@ -23,7 +23,7 @@ export async function publishSurvey(plugin: ProtocolPlugin, survey: Survey): Pro
     client: survey.cluster.clients[0]!,
     seeds: survey.seeds,
     cells: await Promise.all(survey.cells.map((cell) => publishCell(plugin, cell))),
-    markdown: surveyMarkdown(survey, LANGUAGE),
+    markdown: surveyMarkdown(plugin, survey, LANGUAGE),
   };
 }
 
@@ -34,6 +34,6 @@ async function publishCell(plugin: ProtocolPlugin, { failure, traces, ...figures
     kind: failure.kind,
     sites: 'site' in failure ? [failure.site] : struck,
     ...figures,
-    link: traces && (await linkOf(plugin, traces.median)),
+    link: traces && (await linkOf(plugin, traces.median.trace, traces.median.failsAfter)),
   };
 }

@@ -11,6 +11,8 @@ test.each<[Partial<ScreenPlace>, string]>([
   [{ tab: 'rules', time: 625 }, 'rules.at-625'],
   [{ tab: 'network' }, 'network'],
   [{ tab: 'steps' }, 'steps'],
+  [{ summary: 'run' }, 'summary'],
+  [{ tab: 'state', summary: 'failures' }, 'state.any-failure'],
   [{ tab: 'settings' }, 'settings'],
   [{ picture: 'own:tab:State c1.1 & more' }, 'picture-own%3Atab%3AState%20c1.1%20%26%20more'],
 ])('%j is written as %s and read back', (change, text) => {
@@ -30,6 +32,7 @@ test('a link with every part of the screen is not reported as damaged', () => {
     time: 625,
     isConcluded: true,
     isPresent: true,
+    summary: 'run',
     picture: 'logs',
   };
   expect(findUnreadParts(`#open=${printScreenPlace(place)}`, { events: 9, nodes: ['n5'] })).toEqual([]);

@@ -1,5 +1,6 @@
 /** The root component. It shows the header, the run or the open page, and the open dialog. */
 import { useEffect, useState, type DragEvent } from 'react';
+import { useStore } from 'zustand';
 import { useRootAttributes } from '#ui/shared/hooks/use-root-attributes.ts';
 import { takeKeyboard } from '#ui/shared/keyboard/keyboard-owner.ts';
 import { lazyPart, LazyPart } from '#ui/shared/loading/lazy.tsx';
@@ -13,6 +14,7 @@ import { RunScreen } from './screen/RunScreen.tsx';
 import { shellStrings } from './strings/en.ts';
 
 const OpenPage = lazyPart(async () => (await import('./navigation/OpenPage.tsx')).OpenPage);
+const OpenSummary = lazyPart(async () => (await import('./navigation/OpenPage.tsx')).OpenSummary);
 const Search = lazyPart(async () => (await import('./search/Search.tsx')).Search);
 const Dialogs = lazyPart(async () => (await import('./Dialogs.tsx')).Dialogs);
 
@@ -25,11 +27,13 @@ export function App() {
     embedded,
   }));
   const presenting = useLabState((state) => state.presenting);
+  const hasSummary = useStore(lab.screen.drawers, ({ summary }) => summary !== null) && hasRun && page === null;
+  const isCovered = page !== null || hasSummary;
   useRootAttributes(lab);
   useEffect(() => recoverFromFailedDownloads(lab), [lab]);
   return (
     <FileDrop>
-      {(page !== null || (!embedded && !presenting)) && (
+      {(isCovered || (!embedded && !presenting)) && (
         <LazyPart>
           <SiteHeader />
         </LazyPart>
@@ -39,8 +43,9 @@ export function App() {
           <OpenPage page={page} />
         </LazyPart>
       )}
+      <LazyPart>{hasSummary && <OpenSummary />}</LazyPart>
       {(hasRun || page === null) && (
-        <div className={styles.run} inert={page !== null} aria-hidden={page !== null || undefined}>
+        <div className={styles.run} inert={isCovered} aria-hidden={isCovered || undefined}>
           <Notices />
           <LazyPart fallback={<EmptyScreen />}>{hasRun ? <RunScreen /> : <EmptyScreen />}</LazyPart>
         </div>

@@ -53,3 +53,10 @@ export function capabilitiesOf(context: Context) {
     store: isStorable && !embedded,
   };
 }
+
+/** The summary is about one simulated run, and would give away the answer to a question. */
+export const SUMMARY_NEEDS = ['listSteps', 'leaveRun', 'seeAnswers'] as const;
+
+export function canSummarise(can: Capabilities): boolean {
+  return SUMMARY_NEEDS.every((need) => can[need]);
+}

@@ -2,7 +2,7 @@
 import { conclusionStrings } from '#app/narration/rounds/strings/en-conclusion.ts';
 import { roughDuration } from '#base/english.ts';
 import { sum } from '#base/numbers.ts';
-import { joinClauses, joinSentences } from '#base/prose.ts';
+import { joinClauses, joinSentences, withFullStop } from '#base/prose.ts';
 import { isOutage, type Period, type RunPeriods } from '#checks/summary/periods.ts';
 import { lengthOf, type Wait } from '#checks/summary/waits.ts';
 import type { Language } from '#model/language.ts';
@@ -147,8 +147,13 @@ function describeWrites(period: Period, isLast: boolean, language: Language): st
   return period.writes === 'no-quorum' ? writes.withoutQuorum(stopped) : stopped;
 }
 
-/** `remarks` are lines such as `600ms: The leader dies.` */
-export function summaryMarkdown(summary: RunSummary, remarks: readonly string[], language: Language): string {
+/** `cluster` says what it is about, and `remarks` are lines such as `600ms: The leader dies.` */
+export function summaryMarkdown(
+  summary: RunSummary,
+  cluster: string,
+  remarks: readonly string[],
+  language: Language,
+): string {
   const { headings, method } = summaryStrings[language];
   const all = ['from', 'to', 'cause', 'leader', 'writes', 'writeTime'] as const;
   const columns = all.filter((column) => summary.hasLeader || (column !== 'leader' && column !== 'writes'));
@@ -162,6 +167,6 @@ export function summaryMarkdown(summary: RunSummary, remarks: readonly string[],
       rows,
     ),
     ...(remarks.length === 0 ? [] : [remarks.map((remark) => `- ${escapeMarkdown(remark)}`).join('\n')]),
-    method,
+    joinSentences([withFullStop(escapeMarkdown(cluster)), method]),
   ].join('\n\n');
 }

@@ -1,9 +1,11 @@
 /** Says what a cluster survives, for the page and as Markdown. */
 import { roughDuration } from '#base/english.ts';
-import { joinSentences } from '#base/prose.ts';
+import { joinSentences, withFullStop } from '#base/prose.ts';
 import type { Failure } from '#checks/survival/failures.ts';
 import { hasFailed, type Cell, type Survey } from '#checks/survival/survey.ts';
 import type { Language } from '#model/language.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
+import { describeCluster } from './cluster-text.ts';
 import { bold, escapeMarkdown, markdownTable } from './markdown.ts';
 import { survivalStrings } from './strings/en-survival.ts';
 
@@ -67,7 +69,7 @@ export function describeCell({ cluster }: Survey, { verdict, outageMs, writeMs }
   };
 }
 
-export function surveyMarkdown(survey: Survey, language: Language): string {
+export function surveyMarkdown(plugin: ProtocolPlugin, survey: Survey, language: Language): string {
   const strings = survivalStrings[language];
   const { failures, leaderSites, cells, seeds } = survey;
   const { headline, details } = describeSurvey(survey, language);
@@ -89,6 +91,10 @@ export function surveyMarkdown(survey: Survey, language: Language): string {
   return [
     `${bold(headline)} ${escapeMarkdown(details)}`,
     markdownTable([headings.failure, ...columns].map(escapeMarkdown), rows),
-    joinSentences([...(hasSites ? [strings.legend] : []), strings.method(seeds)]),
+    joinSentences([
+      withFullStop(escapeMarkdown(describeCluster(plugin, survey.cluster, language))),
+      ...(hasSites ? [strings.legend] : []),
+      strings.method(seeds),
+    ]),
   ].join('\n\n');
 }

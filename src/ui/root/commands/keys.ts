@@ -103,6 +103,7 @@ function bindKeys(lab: Lab, ownKeys: OwnKeys = []): () => void {
 /** Whether shortcuts should ignore this key press. `edits` covers shortcuts that text fields also have, like undo. */
 function rests(lab: Lab, event: KeyboardEvent, reach: 'single' | 'edits' | 'everywhere'): boolean {
   if (event.defaultPrevented || !hasKeyboard(lab) || lab.store.getState().page !== null) return true;
+  if (lab.screen.drawers.getState().summary !== null) return true;
   const { dialog, preferences, presenting } = lab.store.getState();
   const target = event.target instanceof Element ? event.target : null;
   const within = (selector: string): boolean => target?.closest(selector) != null;

@@ -1,6 +1,7 @@
 /** The header of the run screen and of every page: the five core subjects, the rest of the site, and Copy link. */
 import { ArrowLeft, Search } from 'lucide-react';
 import { useEffect } from 'react';
+import { useStore } from 'zustand';
 import { useOpenRoute, useSections } from '#ui/root/navigation/sections.ts';
 import { navigationStrings } from '#ui/root/navigation/strings/en.ts';
 import { useMedia } from '#ui/shared/hooks/use-media.ts';
@@ -72,7 +73,8 @@ function Links() {
 function BackToRun() {
   const lab = useLab();
   const { backToRun } = useStrings(navigationStrings);
-  if (!useLabState(({ page, hasRun }) => page !== null && hasRun)) return null;
+  const hasSummary = useStore(lab.screen.drawers, ({ summary }) => summary !== null);
+  if (!useLabState(({ page, hasRun }) => (page !== null || hasSummary) && hasRun)) return null;
   return (
     <button
       type="button"

@@ -1,4 +1,4 @@
-/** Shows the open page in place of the run, and loads its code on first use. */
+/** Shows the open page or the summary in place of the run, and loads its code on first use. */
 import { X } from 'lucide-react';
 import { useEffect } from 'react';
 import { matchKeybindingPress, parseKeybinding } from 'tinykeys';
@@ -53,6 +53,7 @@ function commandFor(lab: Lab, event: KeyboardEvent, target: HTMLElement | null):
     (command) =>
       command.keys?.some(matches) &&
       (command.id === 'palette' || worksOnPage(command, state)) &&
+      (state.page !== null || ['palette', 'help', 'undo', 'redo'].includes(command.id)) &&
       isAvailable(command, state, controllerOf(lab).can),
   );
 }
@@ -61,10 +62,12 @@ function commandFor(lab: Lab, event: KeyboardEvent, target: HTMLElement | null):
 function escape(lab: Lab, target: HTMLElement | null): void {
   const { dialog, page, hasRun } = lab.store.getState();
   if (target?.matches('textarea, input:not([type=checkbox], [type=radio])')) target.closest('main')?.focus();
+  else if (page === null && dialog === null) lab.closePage();
   else if (hasRun || dialog !== page) lab.openDialog(null);
 }
 
 const PlacementBand = lazyPart(async () => (await import('#ui/root/remarks/PlacementBand.tsx')).PlacementBand);
+const Summary = lazyPart(async () => (await import('#ui/run/summary/Summary.tsx')).Summary);
 const pages = routes.map((route) => ({ ...route, Content: lazyPart(route.load) }));
 
 export function OpenPage({ page: { type, path = '', query = '' } }: { readonly page: Page }) {
@@ -80,6 +83,26 @@ export function OpenPage({ page: { type, path = '', query = '' } }: { readonly p
       <LazyPart>{type === 'placement' && hasRemarks && <PlacementBand />}</LazyPart>
       <LazyPart key={`${type}/${path}`} fallback={<Loading />}>
         <Content title={title} path={path} query={query} />
+      </LazyPart>
+    </div>
+  );
+}
+
+/** Unlike a page, the summary has the address of its run. */
+export function OpenSummary() {
+  const lab = useLab();
+  useEffect(() => pauseRun(lab), [lab]);
+  useEffect(() => bindPageKeys(lab), [lab]);
+  // Another run takes the summary's place. If its link or its history entry has the summary too, that opens again.
+  useEffect(
+    () => lab.screen.work.store.subscribe(({ openings }, before) => openings !== before.openings && lab.closePage()),
+    [lab],
+  );
+  return (
+    <div className={styles.page}>
+      <Notice />
+      <LazyPart fallback={<Loading />}>
+        <Summary />
       </LazyPart>
     </div>
   );

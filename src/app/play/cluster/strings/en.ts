@@ -21,6 +21,7 @@ const en = {
   roundTrips: 'Round trips in ms, as ping shows them',
   client: (id: string) => `Client ${id}`,
   noClient: 'None',
+  survive: 'What does it survive?',
   timing: 'Timeouts',
   timings: {
     kept: 'As they are',

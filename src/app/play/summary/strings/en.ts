@@ -31,6 +31,10 @@ const en = {
         : `${quantity(count, 'acknowledged write')} ${count === 1 ? 'was' : 'were'} lost.`,
     violated: 'The run violates a property.',
   },
+  cluster: {
+    servers: (count: number) => quantity(count, 'server'),
+    timeout: (ms: Millis) => `timeout ${roughDuration(ms)}`,
+  },
   headings: {
     from: 'From',
     to: 'To',

@@ -22,6 +22,7 @@ export const table = translate<typeof clusterStrings>('own-cluster', {
   roundTrips: '往返时间（ms），即 ping 显示的时间',
   client: (id) => zh`客户端 ${id}`,
   noClient: '无',
+  survive: '它能承受哪些故障？',
   timing: '超时',
   timings: {
     kept: '保持不变',

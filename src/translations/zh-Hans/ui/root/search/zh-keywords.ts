@@ -120,6 +120,8 @@ export const keywords = {
   'command:theme-light': '浅色模式, 亮色主题',
   'command:restart': '重新开始本场景',
   'command:steps': '修改之前的操作, 重复故障, 链路抖动, 复制为计划',
+  'command:summary': '中断, 停机时间, 写入耗时, Markdown, 报告',
+  'command:survive': '单一故障, 容错, 容灾, 故障切换时间',
   'command:cluster': '站点, 地域, 机房, 数据中心, 可用区, 多地域部署, 节点名称, 往返时间',
   'command:network': '丢包',
   'command:help': '快捷键',
