@@ -81,9 +81,11 @@ for (const [what, shortcut, name, text] of [
   });
 
 test('? and Ctrl+O work on a page', async ({ lab, page }) => {
+  const chooser = page.waitForEvent('filechooser'); // The browser needs a moment to start reporting it.
   await lab.open('#/learn');
   await expect(lab.titled('Learn')).toBeVisible();
-  await Promise.all([page.waitForEvent('filechooser'), page.keyboard.press('Control+o')]);
+  await page.keyboard.press('Control+o');
+  await chooser;
   await page.keyboard.press('?');
   await expect(page.getByRole('dialog', { name: /^Help/ })).toBeVisible();
 });
