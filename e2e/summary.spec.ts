@@ -1,6 +1,11 @@
 // Tests the summary of a run, and the table of single failures.
 import type { Page } from '@playwright/test';
-import { link, run } from '#library/index.ts';
+import { encodeLink } from '#app/share/codec.ts';
+import { assemble } from '#app/share/scenario.ts';
+import { play } from '#kernel/replay.ts';
+import { clockSchedulerUntil } from '#kernel/schedule.ts';
+import { traceUntil } from '#model/trace.ts';
+import raft from '#protocols/raft/index.ts';
 import { THREE_REGIONS } from '#testing/subjects/sites.ts';
 import { findings } from './axe.ts';
 import { expect, test } from './lab.ts';
@@ -11,10 +16,13 @@ const summaryOf = (page: Page) => page.getByRole('main', { name: 'Summary' });
 const headlineOf = (page: Page) => summaryOf(page).getByRole('heading');
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 
-function incident(): Promise<string> {
+async function incident(): Promise<string> {
   const settings = { electionTimeout: 1000, heartbeat: 100, followers: 'forward', retryAfter: 1000 };
-  const plan = '0ms fire fra-1 election; 1s request c1 traffic 400ms; 3s crash Frankfurt';
-  return link(run('raft', { ...THREE_REGIONS, settings, plan, until: 7_000 }).trace);
+  const plan = ['0ms fire fra-1 election', '1s request c1 traffic 400ms', '3s crash Frankfurt'];
+  const { scenario } = assemble(raft, { ...THREE_REGIONS, settings, plan });
+  const length = [...play(raft.protocol, scenario, clockSchedulerUntil(scenario, 7_000), 9_000)].at(-1)!.world.seq;
+  const shared = { trace: traceUntil(scenario, [], length), position: length, checksum: null };
+  return `#${(await encodeLink(raft, shared)).fragment}`;
 }
 
 test('a run’s summary can be copied, saved and reloaded, and a row leads to its moment', async ({ lab, page }) => {
