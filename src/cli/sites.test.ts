@@ -28,9 +28,9 @@ test('a write takes the client’s round trip to the leader, and the leader’s 
   });
 });
 
-test('the library puts a built-in scenario in sites', async () => {
+test('the library puts a built-in scenario in sites', () => {
   const servers = { A: ['a1', 'a2'], B: ['b1'] };
-  const { trace } = await run('raft', { scenario: 'election-and-write', servers, roundTrips: '40ms' });
+  const { trace } = run('raft', { scenario: 'election-and-write', servers, roundTrips: '40ms' });
   expect(trace.scenario).toMatchObject({
     network: { latency: [1, 1] },
     sites: { of: { b1: 'B', c1: 'A' }, roundTrips: { 'A>B': 40 } },

@@ -2,10 +2,10 @@
 import { survivalStrings } from '#app/play/summary/strings/en-survival.ts';
 import { describeSurvey, surveyMarkdown } from '#app/play/summary/survival-text.ts';
 import { runToEnd } from '#base/run-to-end.ts';
-import { writeRuleOf } from '#checks/summary/writer.ts';
 import { DEFAULT_SEEDS, surveyFailures, survivesAll, type Cell, type Survey } from '#checks/survival/survey.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Scenario } from '#model/trace.ts';
+import { writeRuleOf } from '#model/write-rule.ts';
 import { BadInput } from './bad-input.ts';
 import { LANGUAGE, strings } from './input.ts';
 import { linkOf } from './run.ts';

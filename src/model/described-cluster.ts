@@ -37,6 +37,7 @@ export function bindToCluster<T>(table: T, cluster: DescribedCluster): T {
 
   function bindObject(value: object): unknown {
     if (typeof value === 'function') return bindFunction(value as AnyFunction);
+    // oxlint-disable-next-line no-restricted-globals -- A plugin loads some of its texts on demand. No run waits for this.
     if (value instanceof Promise) return value.then(bind);
     if (isLocalized(value)) return inEachLanguage((language) => bind(value[language]));
     if (Array.isArray(value)) return value.every((item) => Object.is(bind(item), item)) ? value : value.map(bind);

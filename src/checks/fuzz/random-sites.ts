@@ -44,7 +44,7 @@ function spread(rng: Rng, nodes: readonly NodeId[], names: readonly string[]): r
   const homes = nodes.map((_, index) =>
     nodes.length >= names.length && index < names.length ? index : rng.below(names.length),
   );
-  return homes.toSorted().map((home, index) => [nodes[index]!, names[home]!]);
+  return homes.toSorted((a, b) => a - b).map((home, index) => [nodes[index]!, names[home]!]);
 }
 
 function faultsOfSites(rng: Rng, names: readonly string[]): readonly Fault[] {

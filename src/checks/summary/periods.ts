@@ -4,8 +4,9 @@ import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
 import type { Scenario } from '#model/trace.ts';
 import type { Moment } from '#model/world.ts';
+import { writeRuleOf } from '#model/write-rule.ts';
 import { lengthOf, WaitCollector, type Wait } from './waits.ts';
-import { writeRuleOf, WriterFinder } from './writer.ts';
+import { WriterFinder } from './writer.ts';
 
 /** `starting` is the first election, which is no outage. It is `unknown` in a subject without a `WriteRule`. */
 export type Writes = 'possible' | 'starting' | 'no-leader' | 'no-quorum' | 'unknown';

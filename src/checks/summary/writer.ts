@@ -11,14 +11,7 @@ import { serversIn } from '#model/servers.ts';
 import { isBlockedByDisk } from '#model/slow-disk.ts';
 import type { Scenario } from '#model/trace.ts';
 import type { Moment, World } from '#model/world.ts';
-import type { WriteRule } from '#model/write-rule.ts';
-
-/** Returns null if the subject has no leader on which all of its writes depend. */
-export function writeRuleOf({ writeRule, protocol }: ProtocolPlugin, { config }: Scenario): WriteRule | null {
-  return writeRule === undefined || writeRule.applies?.(completeSettings(protocol, config)) === false
-    ? null
-    : writeRule;
-}
+import { writeRuleOf, type WriteRule } from '#model/write-rule.ts';
 
 /** For a subject without a rule of its own, a leader needs a plain majority. */
 function majorityRule({ protocol }: ProtocolPlugin, { servers }: Scenario): WriteRule {

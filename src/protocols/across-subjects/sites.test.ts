@@ -24,18 +24,18 @@ const FAULTS = [
 ];
 
 describe.each(WRITES)('%s', (protocol, write) => {
-  test('completes a write in three regions', async () => {
-    const result = await run(protocol, { ...THREE_REGIONS, plan: `2s ${write}` });
+  test('completes a write in three regions', () => {
+    const result = run(protocol, { ...THREE_REGIONS, plan: `2s ${write}` });
     expect(result).toMatchObject({
       ok: true,
       operations: expect.arrayContaining([expect.objectContaining({ outcome: 'ok' })]),
     });
   });
 
-  test.each([60, 300, 700, 3_000])('violates nothing with round trips of %i ms', async (roundTrips) => {
+  test.each([60, 300, 700, 3_000])('violates nothing with round trips of %i ms', (roundTrips) => {
     for (const [seed, faults] of FAULTS.entries()) {
       const plan = [`2s ${write}`, faults, `8s ${write}`].filter(Boolean).join('; ');
-      const { violation } = await run(protocol, { ...THREE_REGIONS, roundTrips, seed, plan, until: 20_000 });
+      const { violation } = run(protocol, { ...THREE_REGIONS, roundTrips, seed, plan, until: 20_000 });
       expect(violation, plan).toBeNull();
     }
   });

@@ -7,9 +7,9 @@
 import { describe, expect, test } from 'vitest';
 import { assemble } from '#app/share/scenario.ts';
 import { Rng } from '#base/rng.ts';
-import { writeRuleOf } from '#checks/summary/writer.ts';
 import { leaderOf } from '#kernel/plan.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
+import { writeRuleOf } from '#model/write-rule.ts';
 import multiPaxos from '#protocols/multi-paxos/index.ts';
 import raft from '#protocols/raft/index.ts';
 import zab from '#protocols/zab/index.ts';

@@ -1,9 +1,9 @@
 import { serversBySite } from '#checks/survival/failures.ts';
-import { writeRuleOf } from '#checks/summary/writer.ts';
 import { completeSettings } from '#kernel/initial-world.ts';
 import type { Language } from '#model/language.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Scenario } from '#model/trace.ts';
+import { writeRuleOf } from '#model/write-rule.ts';
 import { summaryStrings } from './strings/en.ts';
 
 /** Says which cluster a summary is about, as in `Raft · Frankfurt 2, Dublin 2, Virginia 1 · timeout 1 s`. */

@@ -1,11 +1,17 @@
 /** Any single failure: a row for each failure, and a column for each site in which the leader can be. */
 import { Check } from 'lucide-react';
 import { useState } from 'react';
+import {
+  hasFailed,
+  survivesAll,
+  type Cell,
+  type CellRun,
+  type Failure,
+  type Survey,
+} from '#app/play/summary/fill-survey.ts';
 import { describeCell, describeSurvey, surveyMarkdown } from '#app/play/summary/survival-text.ts';
 import { survivalStrings } from '#app/play/summary/strings/en-survival.ts';
 import { joinSentences, withFullStop } from '#base/prose.ts';
-import type { Failure } from '#checks/survival/failures.ts';
-import { hasFailed, survivesAll, type Cell, type CellRun, type Survey } from '#checks/survival/survey.ts';
 import { useMedia } from '#ui/shared/hooks/use-media.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';

@@ -1,7 +1,7 @@
 /** The summary of the run on screen, and of its cluster. */
 import { useEffect, useRef } from 'react';
 import { useStore } from 'zustand';
-import { writeRuleOf } from '#checks/summary/writer.ts';
+import { writeRuleOf } from '#model/write-rule.ts';
 import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import { FailuresTab } from './FailuresTab.tsx';
 import { RunTab } from './RunTab.tsx';

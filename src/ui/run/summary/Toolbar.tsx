@@ -3,7 +3,7 @@ import { ArrowLeft, Check, Copy } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { describeCluster } from '#app/play/summary/cluster-text.ts';
-import { writeRuleOf } from '#checks/summary/writer.ts';
+import { writeRuleOf } from '#model/write-rule.ts';
 import { useCopy } from '#ui/shared/copy/use-copy.tsx';
 import { useMedia } from '#ui/shared/hooks/use-media.ts';
 import controls from '#ui/shared/theme/controls.module.css';

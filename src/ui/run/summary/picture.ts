@@ -1,11 +1,10 @@
 /** Lays out the picture of a run as plain shapes, which the page and a saved picture both draw. */
-import { scaleLinear } from 'd3-scale';
+import { scaleLinear } from 'd3';
 import type { RunSummary } from '#app/play/summary/run-summary.ts';
+import type { Period, SummarisedRun } from '#app/play/summary/summarise-branch.ts';
 import { epochColour } from '#app/plugins/epoch-colours.ts';
 import { displayWidth } from '#base/display-width.ts';
 import { roughDuration } from '#base/english.ts';
-import { isOutage, type Period, type RunPeriods } from '#checks/summary/periods.ts';
-import { lengthOf } from '#checks/summary/waits.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
 import type { summaryViewStrings } from './strings/en.ts';
 
@@ -30,9 +29,7 @@ export type Shape =
       readonly isBold?: boolean;
     };
 
-export interface PictureContent {
-  readonly run: RunPeriods;
-  readonly summary: RunSummary;
+export interface PictureContent extends SummarisedRun {
   readonly remarks: readonly { readonly at: Millis; readonly text: string }[];
   /** What follows a leader's name, such as `Dublin · term 2`. */
   readonly describeLeader: (leader: NodeId, epoch: number) => string;
@@ -186,7 +183,7 @@ function drawActions(drawing: Drawing, { rows }: RunSummary): readonly Shape[] {
 function tenuresIn(periods: readonly Period[]): readonly Period[] {
   const tenures: Period[] = [];
   for (const [index, period] of periods.entries()) {
-    if (period.leader === null || isOutage(period)) continue;
+    if (period.leader === null) continue;
     const before = periods[index - 1];
     const isContinued = before?.leader === period.leader && before.epoch === period.epoch;
     tenures.push(isContinued ? { ...tenures.pop()!, to: period.to } : period);
@@ -216,7 +213,7 @@ function drawSpans(
   const y = drawing.row(name, BAR_PX);
   for (const [index, span] of spans.entries()) {
     const { x, width } = drawing.bar(span, y, BAR_PX, paint);
-    const text = roughDuration(lengthOf(span));
+    const text = roughDuration(span.to - span.from);
     const next = spans[index + 1] === undefined ? drawing.right : drawing.x(spans[index + 1]!.from);
     if (widthOf(text) + 6 <= width) drawing.text(x + (width - widthOf(text)) / 2 + 2, y + 13, text, ink, true);
     else if (x + width + widthOf(text) + 10 < next) {
