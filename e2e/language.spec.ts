@@ -32,11 +32,11 @@ fresh.describe('in a Chinese browser', () => {
     expect(frames.filter((text) => !text.startsWith('zh-Hans ') || /[a-z]+ [a-z]+ [a-z]+/.test(text))).toEqual([]);
 
     await page.locator('button[data-next]').click({ clickCount: 2 });
-    await expect(caption).toContainText('n3');
+    await expect(caption).toContainText('n3 成为 Leader');
     await page.setViewportSize({ width: 390, height: 844 });
     await expect(switchTo(page, 'English')).toBeInViewport({ ratio: 1 });
     await switchTo(page, 'English').click();
-    await expect(caption).toContainText('n3 timed out first');
+    await expect(caption).toContainText('n3 is the leader');
     await page.reload();
     await expect(caption).toContainText('How can three servers agree');
   });

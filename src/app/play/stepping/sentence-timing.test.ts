@@ -101,7 +101,7 @@ describe.each([
 });
 
 test('while folded rounds pass, there is no sentence, with Next round and with Play', async () => {
-  for (const go of [(lab: Lab) => controllerOf(lab).next(), (lab: Lab) => playRounds(controllerOf(lab), true)]) {
+  for (const go of [(lab: Lab) => controllerOf(lab).next(), async (lab: Lab) => playRounds(controllerOf(lab), true)]) {
     const lab = await open('primary-backup/streaming-replication');
     const read = await sentenceReader(lab);
     await nextRound(controllerOf(lab), { isAnimated: false });

@@ -77,7 +77,7 @@ function Summary({ player }: Props) {
   const lab = useLab();
   const [strings, { guide }] = [useStrings(narrationStrings), useStrings(guideStrings)];
   const { saw, next } = player.guide.end;
-  // The introduction's two suggestions fit in one row, which keeps the logs in view.
+  // The introduction's suggestions fit in one row, which keeps the logs in view.
   const isCompact = useSmallWindow() && player.options.isIntroduction === true;
   const close = (
     <span className={styles.tools}>
