@@ -120,7 +120,7 @@ test('the examples in help plan and help file are valid and complete', async () 
   expect(said).toEqual(
     expect.arrayContaining(
       Object.keys(CATEGORY).flatMap((type) =>
-        ['plan', 'say', 'audit'].includes(type) ? [] : [type.replace('Link', '')],
+        ['plan', 'say', 'audit'].includes(type) ? [] : [type.replace(/Link|Disk/, '')],
       ),
     ),
   );

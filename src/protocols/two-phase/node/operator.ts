@@ -3,6 +3,7 @@
  * decides for a participant that cannot wait any longer, and the guess may be wrong.
  */
 import { withField } from '#base/copies.ts';
+import { isName } from '#model/name-syntax.ts';
 import type { NodeId, Plain } from '#model/protocol.ts';
 import type { Reply } from '#protocols/shared/client/node/wire.ts';
 import { opOf } from '#protocols/shared/kit/node/command.ts';
@@ -34,7 +35,8 @@ export function isHeuristic(command: Plain): command is HeuristicCommand {
 export function heuristicIn(text: string): HeuristicCommand | null {
   const [, node = null, decision, tid = null] =
     /^\s*heuristic(?:\s+(\S+))?\s+(commit|abort)(?:\s+(\S+))?\s*$/.exec(text) ?? [];
-  return decision === undefined ? null : { op: 'heuristic', node, decision: decision as Decision, tid };
+  if (decision === undefined || (node !== null && !isName(node))) return null;
+  return { op: 'heuristic', node, decision: decision as Decision, tid };
 }
 
 /** True for a command sent directly to the server, which runs immediately even if clients are busy. */

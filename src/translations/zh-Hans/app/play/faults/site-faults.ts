@@ -1,4 +1,4 @@
-import type { siteFaultStrings } from '#app/play/faults/strings/en-sites.ts';
+import type { siteFaultStrings } from '#app/play/faults/strings/en.ts';
 import { translate } from '#model/translation.ts';
 import { zh } from '#translations/zh-Hans/zh-text.ts';
 
