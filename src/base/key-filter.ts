@@ -1,4 +1,5 @@
-import { differingKeys, type KeyTable } from './key-table.ts';
+import type { KeyTable } from './key-table.ts';
+import { differingKeys } from './key-table-diff.ts';
 
 /**
  * Finds the keys of some tables that pass a test. It remembers its last result, and tests only the keys whose values have

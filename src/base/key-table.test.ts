@@ -4,24 +4,20 @@ import { canonical } from './fingerprint.ts';
 import { KeyFilter } from './key-filter.ts';
 import {
   DEFAULT_MAX_SMALL_KEYS,
-  differingKeys,
-  differingKeysInOrder,
   EMPTY_TABLE,
   isLargeTable,
-  keyAfter,
   keyCount,
-  pickKeys,
   setMaxSmallKeys,
-  someValue,
   tableOf,
   tablesAsObjects,
   toObject,
   valueAt,
-  valueMapper,
   withoutValue,
   withValue,
   type KeyTable,
 } from './key-table.ts';
+import { differingKeys, differingKeysInOrder, pickKeys } from './key-table-diff.ts';
+import { keyAfter, someValue, valueMapper } from './key-table-scans.ts';
 import { getOwn } from './own.ts';
 import type { Table } from './table.ts';
 

@@ -4,20 +4,8 @@
  * a table can be part of a node's state. Users must never see the second form, so reports use `toObject` and
  * messages use `flattened`.
  */
-import { cachedPerObject } from './maps.ts';
 import { getOwn, setOwn } from './own.ts';
-import {
-  candidatesAfter,
-  changedKeys,
-  EMPTY_MAP,
-  entriesOf,
-  entryMapper,
-  lookUp,
-  someEntry,
-  withEntry,
-  withoutEntry,
-} from './persistent-map.ts';
-import type { Equality, PersistentMap } from './persistent-map.ts';
+import { EMPTY_MAP, entriesOf, lookUp, withEntry, withoutEntry, type PersistentMap } from './persistent-map.ts';
 import type { Table } from './table.ts';
 
 declare const VALUES: unique symbol;
@@ -34,10 +22,10 @@ export type KeyTable<T> = (symbol & Holding<T>) | null;
 
 /** Entries are numbered in the order in which their keys were added, and `added` is the next number. */
 type Large<T> = readonly [mark: typeof LARGE, added: number, map: PersistentMap<Entry<T>>];
-type Entry<T> = readonly [order: number, value: T];
-type Form<T> = Table<T> | Large<T>;
+export type Entry<T> = readonly [order: number, value: T];
+export type Form<T> = Table<T> | Large<T>;
 
-const LARGE = '\0table';
+export const LARGE = '\0table';
 const NO_KEYS: Table<never> = {};
 
 export const EMPTY_TABLE = tableOf(NO_KEYS);
@@ -54,15 +42,15 @@ export function getMaxSmallKeys(): number {
   return maxSmallKeys;
 }
 
-function formOf<T>(table: KeyTable<T> | undefined): Form<T> {
+export function formOf<T>(table: KeyTable<T> | undefined): Form<T> {
   return (table ?? NO_KEYS) as Form<T>;
 }
 
-function asTable<T>(form: Form<T>): KeyTable<T> {
+export function asTable<T>(form: Form<T>): KeyTable<T> {
   return form as unknown as KeyTable<T>;
 }
 
-function isLarge<T>(form: Form<T>): form is Large<T> {
+export function isLarge<T>(form: Form<T>): form is Large<T> {
   return isLargeTable(form);
 }
 
@@ -121,68 +109,10 @@ export function flattened<T>(table: KeyTable<T>): KeyTable<T> {
   return tableOf(toObject(table));
 }
 
-/** The part of a table that has these keys, in the table's order. */
-export function pickKeys<T>(table: KeyTable<T>, keys: Iterable<string>): Table<T> {
-  const form = formOf(table);
-  const wanted = new Set(keys);
-  if (!isLarge(form)) return Object.fromEntries(Object.entries(form).filter(([key]) => wanted.has(key)));
-  const entries = [...wanted].map((key) => [key, lookUp(form[2], key)] as const);
-  return objectOf(entries.filter((entry): entry is [string, Entry<T>] => entry[1] !== undefined));
-}
-
-function objectOf<T>(entries: (readonly [key: string, entry: Entry<T>])[]): Table<T> {
+export function objectOf<T>(entries: (readonly [key: string, entry: Entry<T>])[]): Table<T> {
   const object: { [key: string]: T } = {};
   for (const [key, [, value]] of entries.sort((a, b) => a[1][0] - b[1][0])) setOwn(object, key, value);
   return object;
-}
-
-/** The smallest key that is greater than `after`. Null comes before all keys. */
-export function keyAfter(table: KeyTable<unknown>, after: string | null): string | undefined {
-  const form = formOf(table);
-  const keys = isLarge(form) ? candidatesAfter(form[2], after) : Object.keys(form);
-  let next: string | undefined;
-  for (const key of keys) if ((after === null || key > after) && (next === undefined || key < next)) next = key;
-  return next;
-}
-
-const SAME_VALUES: Equality<Entry<unknown>> = { isSame: (a, b) => a?.[1] === b?.[1], equalBranches: new WeakMap() };
-
-/**
- * The keys whose values are not identical, in no particular order. The cost depends only on the updates since one table
- * was made from the other, or since earlier versions of the two were compared.
- */
-export function differingKeys<T>(a: KeyTable<T> | undefined, b: KeyTable<T> | undefined): readonly string[] {
-  const [one, other] = [formOf(a), formOf(b)];
-  if (one === other) return [];
-  if (isLarge(one) && isLarge(other)) return changedKeys<Entry<unknown>>(one[2], other[2], SAME_VALUES);
-  const [left, right] = [toObject(a), toObject(b)];
-  const keys = Object.keys(left).filter((key) => left[key] !== getOwn(right, key));
-  for (const key in right) if (!Object.hasOwn(left, key)) keys.push(key);
-  return keys;
-}
-
-/** Like `differingKeys`, in the order of `a`. The keys that only `b` has follow in its order. */
-export function differingKeysInOrder<T>(a: KeyTable<T> | undefined, b: KeyTable<T> | undefined): readonly string[] {
-  const keys = differingKeys(a, b);
-  if (keys.length < 2) return keys;
-  return [...new Set([a, b].flatMap((table) => Object.keys(pickKeys(table ?? null, keys))))];
-}
-
-/** Stops at the first value that passes the test. */
-export function someValue<T>(table: KeyTable<T>, test: (value: T) => boolean): boolean {
-  const form = formOf(table);
-  return isLarge(form) ? someEntry(form[2], ([, value]) => test(value)) : Object.values(form).some(test);
-}
-
-/** Returns a function that converts a table's values. After an update, it converts only what has changed. */
-export function valueMapper<T, U>(convert: (value: T) => U): (table: KeyTable<T>) => KeyTable<U> {
-  const mapEntries = entryMapper(([order, value]: Entry<T>): Entry<U> => [order, convert(value)]);
-  const mapForm = cachedPerObject((form: Form<T>): Form<U> =>
-    isLarge(form)
-      ? [LARGE, form[1], mapEntries(form[2])]
-      : Object.fromEntries(Object.keys(form).map((key) => [key, convert(form[key]!)])),
-  );
-  return (table) => asTable(mapForm(formOf(table)));
 }
 
 /** For code that walks any data. Every other array and object is what it seems. */

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { displayWidth } from './display-width.ts';
-import { wrap } from './line-breaks.ts';
+import { wrap } from './wrap.ts';
 
 test.each([
   [' \n', []],

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { matchName, nearestName } from './names.ts';
+import { matchName } from './names.ts';
+import { nearestName } from './nearest-name.ts';
 
 const FLAGS = ['--servers', '--clients', '--seed', '--set', '--until'];
 

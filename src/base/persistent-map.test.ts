@@ -1,14 +1,7 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import {
-  changedKeys,
-  EMPTY_MAP,
-  entriesOf,
-  lookUp,
-  withEntry,
-  withoutEntry,
-  type PersistentMap,
-} from './persistent-map.ts';
+import { EMPTY_MAP, entriesOf, lookUp, withEntry, withoutEntry, type PersistentMap } from './persistent-map.ts';
+import { changedKeys } from './persistent-map-diff.ts';
 
 test('every version matches a Map with the same updates, for any keys', async () => {
   const key = fc.oneof(fc.string({ maxLength: 2 }), fc.constantFrom('__proto__', 'constructor'));

@@ -1,8 +1,8 @@
 /** Finds what a run starts from: a protocol, a built-in scenario, a link or a file. */
 import type { FormerCode } from '#app/share/current-code.ts';
 import type { ScenarioParts } from '#app/share/scenario.ts';
-import { printAsTyped } from '#app/share/typed-lines.ts';
-import { nearestName } from '#base/names.ts';
+import { printAsTyped } from '#app/share/typed-plan.ts';
+import { nearestName } from '#base/nearest-name.ts';
 import { DEFAULT_UNTIL, usualParts } from '#library/run.ts';
 import { partsOf } from '#library/scenario-parts.ts';
 import { shortName } from '#model/own-name.ts';

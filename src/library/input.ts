@@ -3,7 +3,7 @@ import type * as v from 'valibot';
 import { validated } from '#app/share/checked.ts';
 import type { LoadError } from '#app/share/strings/load-error.ts';
 import { explain } from '#app/share/strings/strings.ts';
-import { nearestName } from '#base/names.ts';
+import { nearestName } from '#base/nearest-name.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { FIXED_LANGUAGE } from '#model/language.ts';
 import { TextError } from '#model/sentence.ts';

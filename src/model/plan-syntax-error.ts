@@ -1,5 +1,5 @@
 /** An error in the text of a choice. The parser knows no scenario, so a caller that does can change the nodes in its hint. */
-import { nearestName } from '#base/names.ts';
+import { nearestName } from '#base/nearest-name.ts';
 import type { Language } from './language.ts';
 import { sentence, TextError, type Sentence } from './sentence.ts';
 import type { ExampleNodes, TextStrings } from './strings/en.ts';

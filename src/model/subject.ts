@@ -2,9 +2,7 @@
  * A subject is something that the site has a page about: a protocol, or key placement. Its description is small and loads
  * without the plugin, so that the home page, the menus and the search can list every subject cheaply.
  */
-import { CATEGORY } from './choice.ts';
 import type { Localized } from './language.ts';
-import { openingScenario, type ScenarioPreset } from './scenario-preset.ts';
 
 /** In the order of the home page. A new family needs a name and a picture, and the compiler reports where. */
 export const FAMILIES = ['consensus', 'replication', 'transactions', 'partitioning', 'locks', 'systems'] as const;
@@ -49,36 +47,4 @@ export interface Subject extends SubjectDescription {
   /** The subject's page has the address `#/name`. */
   readonly name: string;
   readonly family: Family;
-}
-
-export interface ScenarioMenu {
-  readonly featured: readonly ScenarioPreset[];
-  /** What "All scenarios" adds: the groups that have further scenarios. Within a group, they keep their order. */
-  readonly rest: readonly { readonly group: ScenarioGroup; readonly presets: readonly ScenarioPreset[] }[];
-}
-
-export function scenarioMenu(
-  presets: readonly ScenarioPreset[],
-  { groups = {}, featured: ids = presets.map(({ id }) => id) }: Pick<SubjectDescription, 'groups' | 'featured'> = {},
-  isListed: (preset: ScenarioPreset) => boolean = () => true,
-): ScenarioMenu {
-  const opening = openingScenario({ scenarios: presets });
-  const featured = new Set([
-    ...presets.filter((preset) => preset.isStory || preset === opening),
-    ...ids.flatMap((id) => presets.filter((preset) => preset.id === id)),
-  ]);
-  const groupOf = (preset: ScenarioPreset): ScenarioGroup =>
-    SCENARIO_GROUPS.find((group) => groups[group]?.includes(preset.id)) ??
-    (preset === presets[0] ? 'basics' : defaultGroup(preset));
-  const rest = SCENARIO_GROUPS.map((group) => ({
-    group,
-    presets: presets.filter((preset) => isListed(preset) && !featured.has(preset) && groupOf(preset) === group),
-  })).filter((entry) => entry.presets.length > 0);
-  return { featured: [...featured].filter(isListed), rest };
-}
-
-function defaultGroup({ scenario, violates }: ScenarioPreset): ScenarioGroup {
-  if (violates !== null && scenario.off.length > 0) return 'bugs';
-  const hasFault = scenario.plan.some(([, choice]) => CATEGORY[choice.type] === 'fault');
-  return hasFault || violates !== null ? 'failures' : 'basics';
 }

@@ -5,7 +5,7 @@ import type { Page } from 'playwright';
 import { withSite } from '#bench/site.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { listedScenarios, type ScenarioPreset } from '#model/scenario-preset.ts';
-import { scenarioMenu } from '#model/subject.ts';
+import { scenarioMenu } from '#model/scenario-menu.ts';
 import { plugins } from '#protocols/index.ts';
 import { importSubject } from '#protocols/subjects.ts';
 import { CORE_SUBJECTS } from '#testing/walk/actions.ts';

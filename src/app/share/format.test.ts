@@ -5,7 +5,8 @@ import { gossipPlugin, gossipSource } from '#testing/toy-protocols/gossip-plugin
 import { runManually, shared } from '#testing/toy-protocols/shared-gossip.ts';
 import { decodeLink, encodeLink } from './codec.ts';
 import { readFile, writeFile } from './file.ts';
-import { asOfFormatOf, NEWEST_FORMAT } from './format.ts';
+import { NEWEST_FORMAT } from './format.ts';
+import { asOfFormatOf } from './older-formats.ts';
 import { assemble } from './scenario.ts';
 import type { Shared } from './shared.ts';
 

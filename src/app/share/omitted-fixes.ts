@@ -2,7 +2,8 @@
 import { relevantCorrections } from '#model/relevant-corrections.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Scenario } from '#model/trace.ts';
-import { correctionsAfter, missingRules, NEWEST_FORMAT, originalFormat } from './format.ts';
+import { NEWEST_FORMAT, originalFormat } from './format.ts';
+import { correctionsAfter, missingRules } from './older-formats.ts';
 import type { OmittedFixes } from './provenance.ts';
 import type { ScenarioParts } from './scenario.ts';
 

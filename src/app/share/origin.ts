@@ -4,7 +4,6 @@
  * knows nothing about checkpoints replay them from the start. The first check state is the checkpoint's, so earlier
  * failures still count.
  */
-import { diskFaultAtStart } from '#checks/disk-faults.ts';
 import type { CheckState } from '#checks/properties.ts';
 import type { Millis } from '#model/protocol.ts';
 import type { Trace } from '#model/trace.ts';
@@ -19,26 +18,6 @@ export interface Origin {
   readonly checkState: CheckState;
   /** The duration of the measured run. */
   readonly duration: Millis;
-}
-
-/** `at` is the time of the checkpoint, which can be later than its last event. */
-export function createOrigin({ checkpoint, checkState, duration }: Omit<Origin, 'world'>, at: Millis): Origin {
-  const atStart = <T extends { readonly seq: number }>(item: T): T => ({ ...item, seq: 0 });
-  return {
-    checkpoint,
-    world: { ...atStart(checkpoint), now: at, packets: checkpoint.packets.map(atStart) },
-    checkState: {
-      ...checkState,
-      violated: checkState.violated.map(atStart),
-      sighted: checkState.sighted.map(atStart),
-      excused: checkState.excused.map((excused) => ({ ...excused, failure: atStart(excused.failure) })),
-      threw: checkState.threw && atStart(checkState.threw),
-      broken: checkState.broken.map(atStart),
-      duplicates: { ...checkState.duplicates, repeated: checkState.duplicates.repeated.map(atStart) },
-      diskFaults: checkState.diskFaults.map(diskFaultAtStart),
-    },
-    duration,
-  };
 }
 
 /** Returns the world as a replay of the whole run would reach it. */

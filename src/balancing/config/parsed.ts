@@ -1,7 +1,7 @@
 /** The result of reading a configuration file, and helpers that both parsers use. */
 import type { Pool } from '#balancing/pool.ts';
 import { localize, type Phrase } from '#balancing/strings/strings.ts';
-import { nearestName } from '#base/names.ts';
+import { nearestName } from '#base/nearest-name.ts';
 import { TextError, type Sentence } from '#model/sentence.ts';
 
 /** A remark about one directive or server parameter. Lines count from 1. */

@@ -1,6 +1,6 @@
 /** Catches misspelled directives. Any module can add directives, so an unknown one is listed instead of refused. */
 import { refuse, wordsOf } from '#balancing/config/parsed.ts';
-import { editDistance } from '#base/names.ts';
+import { editDistance } from '#base/nearest-name.ts';
 import { isKnown } from './known.ts';
 import type { Directive } from './syntax.ts';
 

@@ -1,5 +1,6 @@
 /** Checkpoints let any second of a measured run be opened as an ordinary run, without keeping the events. */
-import { restoreCheckState, type CheckState } from '#checks/properties.ts';
+import type { CheckState } from '#checks/properties.ts';
+import { restoreCheckState } from '#checks/saved-check-state.ts';
 import { BUCKET_MS, CHECKPOINT_MS, LOAD_LIMITS, type Checkpoint } from '#model/load/load.ts';
 import { pluginFor, type ProtocolPlugin } from '#model/plugin.ts';
 import type { Millis } from '#model/protocol.ts';

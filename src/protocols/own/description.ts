@@ -1,6 +1,6 @@
 /** What a user's file declares. The sandbox runs untrusted code, so its answers are validated like any other input. */
 import * as v from 'valibot';
-import { nearestName } from '#base/names.ts';
+import { nearestName } from '#base/nearest-name.ts';
 import { FAULTS, SEARCHES, type Tests } from '#model/own-tests.ts';
 import type { Plain } from '#model/protocol.ts';
 import { withoutComment } from '#model/text.ts';

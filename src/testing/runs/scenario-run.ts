@@ -6,7 +6,8 @@ import { monitorMoment, initialMonitor, type Monitored } from '#checks/monitor.t
 import { play } from '#kernel/replay.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
-import { presetNamed, presetUnderName, type ScenarioPreset } from '#model/scenario-preset.ts';
+import { presetNamed, type ScenarioPreset } from '#model/scenario-preset.ts';
+import { presetUnderName } from '#model/preset-versions.ts';
 import type { Millis, NodeId, Plain } from '#model/protocol.ts';
 import type { Refusal } from '#model/refusal.ts';
 import type { Scenario } from '#model/trace.ts';

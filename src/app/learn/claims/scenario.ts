@@ -1,6 +1,7 @@
 /** The scenario of a claim's run. */
 import type { ProtocolPlugin } from '#model/plugin.ts';
-import { presetNamed, presetUnderName } from '#model/scenario-preset.ts';
+import { presetNamed } from '#model/scenario-preset.ts';
+import { presetUnderName } from '#model/preset-versions.ts';
 import { parsePlan } from '#model/text.ts';
 import { DEFAULT_NETWORK, type Scenario } from '#model/trace.ts';
 import type { RunEvidence } from './claim.ts';

@@ -6,7 +6,7 @@ import type { GuideOptions, GuideState } from '#app/learn/guide/guide-state.ts';
 import type { Arrival } from '#app/learn/guide/look-ahead.ts';
 import { placeOf } from '#app/learn/guide/place.ts';
 import type { Resumed } from '#app/learn/guide/resume.ts';
-import { asOfFormatOf } from '#app/share/format.ts';
+import { asOfFormatOf } from '#app/share/older-formats.ts';
 import { isVariation, varied } from '#app/learn/guide/variation.ts';
 import type { Lab } from '#app/lab.ts';
 import { stopAt } from '#app/narration/rounds/stops.ts';

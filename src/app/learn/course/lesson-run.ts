@@ -3,7 +3,7 @@ import { runToEnd } from '#base/run-to-end.ts';
 import type { Task } from '#model/story/guide.ts';
 import type { Scenario } from '#model/trace.ts';
 import type { Branch } from '#app/run/branch.ts';
-import { asOfFormatOf } from '#app/share/format.ts';
+import { asOfFormatOf } from '#app/share/older-formats.ts';
 import { lookAhead } from '#app/learn/guide/look-ahead.ts';
 import { isVariation, varied } from '#app/learn/guide/variation.ts';
 import { findDifference } from '#app/share/scenario-difference.ts';

@@ -13,7 +13,7 @@ import { signature } from '#app/share/signature.ts';
 import type { LoadError } from '#app/share/strings/load-error.ts';
 import { detailed, explain } from '#app/share/strings/strings.ts';
 import { assert } from '#base/assert.ts';
-import { nearestName } from '#base/names.ts';
+import { nearestName } from '#base/nearest-name.ts';
 import type { PluginSource } from '#model/plugin.ts';
 import type { Language } from '#model/language.ts';
 import { sentence, TextError } from '#model/sentence.ts';

@@ -2,7 +2,7 @@
 import { resize } from '#app/play/repeat/resize-scenario.ts';
 import { withConfig } from '#app/play/start/with-config.ts';
 import { firstBranch, type Branch } from '#app/run/branch.ts';
-import { asOfFormatOf } from '#app/share/format.ts';
+import { asOfFormatOf } from '#app/share/older-formats.ts';
 import { findDifference } from '#app/share/scenario-difference.ts';
 import { assemble } from '#app/share/scenario.ts';
 import { conditionsOf, parseGoal } from '#checks/goals/syntax/parse.ts';

@@ -1,9 +1,5 @@
 /** A guide's position as stored in a URL, for example `figure-8-broken.answer-1.task-0.from-45.on-n3`. */
-import { findDifference } from '#app/share/scenario-difference.ts';
-import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { NodeId } from '#model/protocol.ts';
-import { versionsOf } from '#model/scenario-preset.ts';
-import type { Scenario } from '#model/trace.ts';
 import type { RunState } from '#app/state.ts';
 import type { GuideState, Progress } from './guide-state.ts';
 
@@ -66,23 +62,4 @@ export function parsePlace(text: string): GuidePlace {
   const [left = null] = numbers('left');
   const [given = null] = numbers('given');
   return { scenarioId, answer, task, from, on, done: numbers('done'), left, given };
-}
-
-/**
- * Returns the position if the run belongs to its scenario, allowing for a task that dropped the plan or switched a
- * rule.
- */
-export function placeIn(
-  { protocol, scenarios }: ProtocolPlugin,
-  scenario: Scenario,
-  text: string | null,
-): GuidePlace | null {
-  if (text === null) return null;
-  const place = parsePlace(text);
-  const preset = scenarios.find(({ id }) => id === place.scenarioId);
-  if (preset === undefined) return null;
-  const begun = versionsOf(preset).map((one) => ({ ...one, plan: one.plan.slice(0, scenario.plan.length) }));
-  return begun.some((one) => findDifference(protocol, scenario, one, ['network', 'off', 'config']) === null)
-    ? place
-    : null;
 }

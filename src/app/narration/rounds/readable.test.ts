@@ -1,6 +1,7 @@
 /** Rounds and conclusions stay short with nine servers and many writes. */
 import { expect, test } from 'vitest';
-import { routeCommand, serverActions } from '#app/play/faults/server-actions.ts';
+import { serverActions } from '#app/play/faults/server-actions.ts';
+import { routeCommand } from '#app/play/faults/route-command.ts';
 import { withClusterSize } from '#app/play/start/cluster-size.ts';
 import { cutAfter, extend } from '#app/run/branch.ts';
 import { countWords } from '#base/prose.ts';

@@ -1,5 +1,5 @@
 /** Says which rules a run lacks and why, so that a deliberately broken protocol is never mistaken for the real one. */
-import { missingRules } from '#app/share/format.ts';
+import { missingRules } from '#app/share/older-formats.ts';
 import { joinSentences } from '#base/prose.ts';
 import type { CheckState } from '#checks/properties.ts';
 import { completeSettings } from '#kernel/initial-world.ts';

@@ -15,7 +15,8 @@ import { Lab } from '#app/lab.ts';
 import { sequentialAt } from '#app/run/checkers/guarantee.ts';
 import { NO_HISTORY, recordMoment } from '#checks/history.ts';
 import { checkHistory } from '#checks/consistency.ts';
-import { convergenceAt, eventsInside, involvedIn, orderAt, verdictAt } from './verdict.ts';
+import { verdictAt } from './verdict.ts';
+import { convergenceAt, eventsInside, involvedIn, orderAt } from './verdict-details.ts';
 
 test('without duplicate detection, the read that sees a repeated command is the first wrong operation', () => {
   const branch = scenarioBranch(raft, 'duplicate-request-broken', 300);

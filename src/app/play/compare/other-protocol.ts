@@ -11,7 +11,7 @@ import { printPlan } from '#model/text.ts';
 import type { Planned, Scenario } from '#model/trace.ts';
 import { withUncorrected } from '#model/corrections.ts';
 import { isUnderstood, type Setup } from '#app/play/repeat/counterpart.ts';
-import { withPlannedNodes } from '#model/servers.ts';
+import { withPlannedNodes } from '#model/planned-nodes.ts';
 
 export interface Translated extends Setup {
   /** Plan lines that refer to messages, timers or commands that the protocol does not have. */

@@ -20,7 +20,7 @@ import { idleLab } from '#testing/app/idle-lab.ts';
 import { playedBranch } from '#testing/runs/played-branch.ts';
 import { addCuts, neighboursOf } from '#kernel/cuts.ts';
 import { linkFaults, nodeFaults, packetFaults, type Fault, type FaultId } from './faults.ts';
-import { routeCommand } from './server-actions.ts';
+import { routeCommand } from './route-command.ts';
 import { shapesOf } from './shapes.ts';
 
 /** The subject's first story, at the last event with a message in flight. */

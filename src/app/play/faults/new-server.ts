@@ -5,7 +5,7 @@ import type { NodeId } from '#model/protocol.ts';
 import { sitesIn } from '#model/sites.ts';
 import { freeServerName } from '#model/server-names.ts';
 import { serversIn, withCurrentNodes } from '#model/servers.ts';
-import { routeCommand } from './server-actions.ts';
+import { routeCommand } from './route-command.ts';
 
 export interface NewServer {
   readonly name: NodeId;

@@ -33,7 +33,8 @@ import ring from '#protocols/ring/index.ts';
 import skeleton from '#protocols/skeleton/index.ts';
 import twoPhase from '#protocols/two-phase/index.ts';
 import zab from '#protocols/zab/index.ts';
-import { routeCommand, serverActions } from './server-actions.ts';
+import { serverActions } from './server-actions.ts';
+import { routeCommand } from './route-command.ts';
 
 const worldOf = ({ moments }: Branch): World => moments.at(-1)!.world;
 const traceOf = ({ scenario, script, moments }: Branch): Trace => ({

@@ -1,16 +1,15 @@
 /** Turns a protocol's offers, such as "write here", into choices, with a client that can deliver the request. */
-import { rosterOf } from '#app/plugins/plugin-view.ts';
 import { clientsOf, type Branch } from '#app/run/branch.ts';
 import { canonical } from '#base/fingerprint.ts';
 import { items } from '#base/sequence.ts';
 import { refusal } from '#kernel/permits.ts';
-import { nextNumber, type ActionKind, type ActionRequest } from '#model/actions.ts';
+import type { ActionKind, ActionRequest } from '#model/actions.ts';
 import type { Choice } from '#model/choice.ts';
 import { freeClientNames, isSendingTraffic } from '#model/clients.ts';
 import { linesAhead } from '#model/detours.ts';
 import { FIXED_LANGUAGE } from '#model/language.ts';
-import type { Millis, NodeId } from '#model/protocol.ts';
-import { contactsOf, isLinkOpen, runningAmong } from '#model/reach.ts';
+import type { NodeId } from '#model/protocol.ts';
+import { isLinkOpen, runningAmong } from '#model/reach.ts';
 import type { Refusal } from '#model/refusal.ts';
 import { serversIn } from '#model/servers.ts';
 
@@ -87,31 +86,8 @@ export interface RoutedRequest {
   readonly choices: readonly Choice[];
 }
 
-/** Routes a typed command. It may be a write, so it prefers the same clients as the server's own offer to write. */
-export function routeCommand(branch: Branch, seq: number, to: NodeId, command: string): RoutedRequest | null {
-  const { plugin, scenario, moments } = branch;
-  const offers = plugin.actions?.offers(to, { scenario, world: moments[seq]!.world, used: '' });
-  const preferred = offers?.find(({ kind }) => kind === 'write')?.request?.preferred ?? [];
-  return routeRequest(branch, seq, { to, command, preferred });
-}
-
-/** The choices that start traffic at an idle client on the largest side of the network. Its values are new to the run. */
-export function routeTraffic(branch: Branch, seq: number, every: Millis, whenReady = false): readonly Choice[] {
-  const { world } = branch.moments[seq]!;
-  const { members } = rosterOf(branch, world);
-  const reach = (id: NodeId): number => contactsOf(world, id, members).length;
-  const to = serversIn(world, branch.scenario).toSorted((a, b) => reach(b) - reach(a))[0]!;
-  const isReady = (id: NodeId): boolean => !world.nodes[id]!.timers[DEADLINE] && isConnected(branch, seq, id, to);
-  const preferred = runningAmong(world, clientsOf(branch, seq)).filter(isReady).slice(0, 1);
-  const command = `traffic ${every}ms from ${nextNumber(usedIn(branch, seq))}${whenReady ? ' when ready' : ''}`;
-  const { choices = [] } = routeRequest(branch, seq, { to, command, preferred }) ?? {};
-  return choices.map((choice) =>
-    choice.type === 'request' ? { type: 'request', node: choice.node, command } : choice,
-  );
-}
-
 /** The choices that send a request to a server at once. Returns null if no client is running and none can be added. */
-function routeRequest(branch: Branch, seq: number, request: ActionRequest): RoutedRequest | null {
+export function routeRequest(branch: Branch, seq: number, request: ActionRequest): RoutedRequest | null {
   const sender = chooseSender(branch, seq, request);
   if (sender === null) return null;
   const [{ client: node, kind }, { to, command }] = [sender, request];
@@ -155,7 +131,7 @@ function chooseSender(branch: Branch, seq: number, { to, preferred = [] }: Actio
   );
 }
 
-function isConnected({ moments }: Branch, seq: number, client: NodeId, server: NodeId): boolean {
+export function isConnected({ moments }: Branch, seq: number, client: NodeId, server: NodeId): boolean {
   const { world } = moments[seq]!;
   return isLinkOpen(world, client, server) && isLinkOpen(world, server, client);
 }

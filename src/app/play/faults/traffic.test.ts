@@ -29,7 +29,8 @@ import { playedBranch } from '#testing/runs/played-branch.ts';
 import { presetOf } from '#testing/runs/scenario-run.ts';
 import { sweep } from '#testing/vitest/sweep.ts';
 import { repairsOf } from './faults.ts';
-import { routeTraffic, serverActions } from './server-actions.ts';
+import { serverActions } from './server-actions.ts';
+import { routeTraffic } from './route-command.ts';
 
 const SUBJECTS = {
   raft: { plugin: raft, story: 'election-and-write', every: 120 },

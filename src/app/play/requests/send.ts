@@ -1,18 +1,18 @@
-/** The choices for a request from the dialog, a card or the search. */
+/** The choices for a request from the dialog or the search. */
 import type { Lab } from '#app/lab.ts';
-import { DEADLINE, routeCommand, type RoutedRequest, type ServerAction } from '#app/play/faults/server-actions.ts';
+import { DEADLINE, type RoutedRequest } from '#app/play/faults/server-actions.ts';
+import { routeCommand } from '#app/play/faults/route-command.ts';
 import { controllerOf } from '#app/play/stepping/controller.ts';
-import { isIntroduction } from '#app/play/stepping/mode.ts';
 import { clientsOf } from '#app/run/branch.ts';
-import { momentOf, refusalOf } from '#app/state.ts';
-import type { Choice, ChoiceOf } from '#model/choice.ts';
+import { refusalOf } from '#app/state.ts';
+import type { Choice } from '#model/choice.ts';
 import { isSendingTraffic } from '#model/clients.ts';
 import { heldFor } from '#model/detours.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { contactsOf, runningAmong } from '#model/reach.ts';
-import { addressRequest, routeOf, type Cluster } from '#app/run/address-request.ts';
-import { isWorkload, isWrite, parseIfValid } from '#app/plugins/command-kinds.ts';
-import { cancelStoryRequests } from './script.ts';
+import { addressRequest, routeOf } from '#app/run/address-request.ts';
+import { isWorkload, parseIfValid } from '#app/plugins/command-kinds.ts';
+import { clusterOf, writes, cancellationIn } from './route-action.ts';
 
 export interface TypedRequest {
   readonly command: string;
@@ -61,33 +61,6 @@ export function routeTyped(lab: Lab, typed: TypedRequest): RoutedRequest {
       requestFor(command),
     ],
   };
-}
-
-/** A card's proposal or vote is meant to meet the script's request, so only its writes replace that. */
-export function routeAction(lab: Lab, { kind, choices }: ServerAction): readonly Choice[] {
-  const { exercise, guide } = controllerOf(lab);
-  if ((kind !== 'write' && kind !== 'transact') || exercise !== null || guide?.wantedRequests.length) return choices;
-  const cluster = clusterOf(lab);
-  const request = choices.at(-1) as ChoiceOf<'request'>;
-  const cancellation = writes(cluster, request.command) ? cancellationIn(lab) : [];
-  return [...choices.slice(0, -1), ...cancellation, addressRequest(cluster, request)];
-}
-
-function clusterOf({ store }: Lab): Cluster {
-  const { plugin, scenario } = store.getState().branch;
-  return { plugin, scenario, world: momentOf(store.getState()).world };
-}
-
-const writes = ({ plugin }: Cluster, command: string): boolean =>
-  isWrite(plugin, parseIfValid(plugin.commands, command));
-
-/** Any write outside a task leaves an ordinary guide, and Back to the story then restores its script. */
-function cancellationIn(lab: Lab): readonly Choice[] {
-  const { mode, guide, isFreePlay } = controllerOf(lab);
-  const needsScript = isIntroduction(mode) || mode.kind === 'lesson' || guide?.store.getState().phase === 'task';
-  return needsScript && !isFreePlay
-    ? []
-    : cancelStoryRequests(lab.run.store.getState(), lab.screen.firstRun.store.getState());
 }
 
 /** Returns the request with a client that can send it, or else with a server beside which a client must be found. */

@@ -3,7 +3,7 @@ import { renameNodes } from '#model/choice-nodes.ts';
 import { renameIn } from '#model/name-syntax.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { NodeId, Plain } from '#model/protocol.ts';
-import { formerSettings } from '#model/scenario-preset.ts';
+import { formerSettings } from '#model/preset-versions.ts';
 import type { Planned, Scenario } from '#model/trace.ts';
 import { LIMITS } from '#model/world.ts';
 import { foundersOf } from './founders.ts';

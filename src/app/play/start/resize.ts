@@ -5,7 +5,7 @@ import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Scenario } from '#model/trace.ts';
 import { planLineProblem } from '#app/share/plan-line-problem.ts';
 import { assemble, problemIn } from '#app/share/scenario.ts';
-import { withPlannedNodes } from '#model/servers.ts';
+import { withPlannedNodes } from '#model/planned-nodes.ts';
 
 /**
  * Drops the disks of removed servers, and the plan lines and settings that refer to them. If the nodes cannot start with the remaining

@@ -1,10 +1,8 @@
 /** Chooses the lines under a conclusion's headline. The rest goes under Why?. */
 import type { Conclusion } from '#model/story/conclusion.ts';
+import { MOST_LINES } from './line-limit.ts';
 
 type Fact = Conclusion['facts'][number];
-
-/** The page has this many lines under a headline. */
-export const MOST_LINES = 2;
 
 interface Room {
   /** The question of the user's last action, which takes a line. */

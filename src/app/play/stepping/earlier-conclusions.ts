@@ -11,7 +11,7 @@ import { cachedPerObject } from '#base/maps.ts';
 import { joinSentences } from '#base/prose.ts';
 import type { Ending, Round } from '#model/story/story.ts';
 import type { Moment } from '#model/world.ts';
-import { MOST_LINES } from './conclusion-lines.ts';
+import { MOST_LINES } from './line-limit.ts';
 import type { Modes } from './modes.ts';
 import { trafficIn } from './traffic.ts';
 

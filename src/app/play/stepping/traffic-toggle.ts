@@ -1,7 +1,7 @@
 /** What the Traffic button does. It is loaded on the first click. */
 import type { Reading } from '#app/narration/rounds/reading.ts';
 import { readingOf } from '#app/narration/rounds/stops.ts';
-import { routeTraffic } from '#app/play/faults/server-actions.ts';
+import { routeTraffic } from '#app/play/faults/route-command.ts';
 import type { Branch } from '#app/run/branch.ts';
 import { momentOf } from '#app/state.ts';
 import { leaderOf } from '#kernel/plan.ts';

@@ -23,7 +23,8 @@ import {
 } from '#model/plan-words.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { sentence, type Sentence } from '#model/sentence.ts';
-import { withPlannedNodes, serversOf, withCurrentNodes } from '#model/servers.ts';
+import { serversOf, withCurrentNodes } from '#model/servers.ts';
+import { withPlannedNodes } from '#model/planned-nodes.ts';
 import { assignmentsIn } from '#model/strings/en-phrases.ts';
 import { isVerb, parse, print } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';

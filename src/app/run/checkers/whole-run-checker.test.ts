@@ -8,7 +8,8 @@ import type { Moment } from '#model/world.ts';
 import raft from '#protocols/raft/index.ts';
 import { cutAfter, extend, firstBranch, violatedAt, type Branch } from '#app/run/branch.ts';
 import { assemble } from '#app/share/scenario.ts';
-import { orderAt, verdictAt } from '#app/narration/verdicts/verdict.ts';
+import { verdictAt } from '#app/narration/verdicts/verdict.ts';
+import { orderAt } from '#app/narration/verdicts/verdict-details.ts';
 import { eventually } from '#testing/vitest/eventually.ts';
 import { WholeRunChecker } from './whole-run-checker.ts';
 

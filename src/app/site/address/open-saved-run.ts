@@ -1,7 +1,7 @@
 /** Puts the run of a link or a file on screen, and reports any problem with it. */
 import { joinSentences } from '#base/prose.ts';
 import type { PluginSource } from '#model/plugin.ts';
-import { placeIn } from '#app/learn/guide/place.ts';
+import { placeIn } from '#app/learn/guide/place-in-run.ts';
 import type { Lab } from '#app/lab.ts';
 import { controllerOf } from '#app/play/stepping/controller.ts';
 import type { Opened } from '#app/share/shared.ts';

@@ -1,6 +1,6 @@
 /** Brings back a workspace after a reload, with Back or with a subject's tab, together with its guide, lesson or question. */
 import type { Lab } from '#app/lab.ts';
-import { placeIn } from '#app/learn/guide/place.ts';
+import { placeIn } from '#app/learn/guide/place-in-run.ts';
 import { controllerOf } from '#app/play/stepping/controller.ts';
 import { isWorthKeeping } from '#app/play/stepping/mode.ts';
 import { unpackRecord } from '#app/work/packing.ts';

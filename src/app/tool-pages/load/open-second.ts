@@ -2,7 +2,8 @@
 import type { Lab } from '#app/lab.ts';
 import { controllerOf } from '#app/play/stepping/controller.ts';
 import type { Branch } from '#app/run/branch.ts';
-import { createOrigin, inWholeRun, renumberTrace, type Origin } from '#app/share/origin.ts';
+import { inWholeRun, renumberTrace, type Origin } from '#app/share/origin.ts';
+import { createOrigin } from '#app/share/create-origin.ts';
 import { FIRST_SCALE } from '#app/screen/timeline.ts';
 import { decodeLink, fragmentOf } from '#app/share/codec.ts';
 import type { Shared } from '#app/share/shared.ts';

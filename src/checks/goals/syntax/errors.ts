@@ -1,5 +1,5 @@
 /** Errors for goals that cannot be parsed. */
-import { nearestName } from '#base/names.ts';
+import { nearestName } from '#base/nearest-name.ts';
 import { sentence, TextError } from '#model/sentence.ts';
 import { syntaxStrings, type NameKind, type SyntaxStrings } from './strings/en.ts';
 

@@ -2,7 +2,7 @@
 import { nodesOf } from '#model/choice-nodes.ts';
 import { CATEGORY } from '#model/choice.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
-import { withPlannedNodes } from '#model/servers.ts';
+import { withPlannedNodes } from '#model/planned-nodes.ts';
 import type { Goal } from '#model/story/guide.ts';
 import { isVerb, parseStart } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';

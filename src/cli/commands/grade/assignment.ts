@@ -9,7 +9,7 @@ import { answerIn, branchIn, exerciseIn, parametersOf } from '#app/learn/exercis
 import { exerciseStrings } from '#app/learn/exercises/strings/en.ts';
 import { parsePlace } from '#app/learn/guide/place.ts';
 import { canonical } from '#base/fingerprint.ts';
-import { nearestName } from '#base/names.ts';
+import { nearestName } from '#base/nearest-name.ts';
 import { BadInput } from '#cli/command.ts';
 import { cli, LANGUAGE } from '#cli/strings/strings.ts';
 import type { PluginSource } from '#model/plugin.ts';

@@ -2,7 +2,8 @@
  * A server's copy of one key, as a state-based CRDT (Shapiro et al. 2011). Merging is commutative, associative and
  * idempotent, so servers that have received the same updates agree, in whatever order and however often they arrived.
  */
-import { differingKeysInOrder, EMPTY_TABLE, toObject, valueAt, withValue, type KeyTable } from '#base/key-table.ts';
+import { EMPTY_TABLE, toObject, valueAt, withValue, type KeyTable } from '#base/key-table.ts';
+import { differingKeysInOrder } from '#base/key-table-diff.ts';
 import { cachedPerObject } from '#base/maps.ts';
 import type { Env } from '#model/protocol.ts';
 import { join, lww, newList, sync, update } from '#protocols/shared/conflicts/node/dvv.ts';

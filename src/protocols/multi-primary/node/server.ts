@@ -3,7 +3,9 @@
  * repairs what those messages miss.
  */
 import { KeyFilter } from '#base/key-filter.ts';
-import { keyCount, pickKeys, valueAt, valueMapper, withValue, type KeyTable } from '#base/key-table.ts';
+import { keyCount, valueAt, withValue, type KeyTable } from '#base/key-table.ts';
+import { pickKeys } from '#base/key-table-diff.ts';
+import { valueMapper } from '#base/key-table-scans.ts';
 import { cachedPerName } from '#base/maps.ts';
 import type { Env, Input, Millis, NodeId, Plain, Step } from '#model/protocol.ts';
 import type { ClientCall } from '#protocols/shared/client/node/wire.ts';

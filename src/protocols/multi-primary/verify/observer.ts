@@ -1,19 +1,13 @@
 /** Records every update, the updates that were lost, and the keys on which the servers disagree. */
-import {
-  differingKeysInOrder,
-  EMPTY_TABLE,
-  toObject,
-  valueAt,
-  withoutValue,
-  withValue,
-  type KeyTable,
-} from '#base/key-table.ts';
+import { EMPTY_TABLE, toObject, valueAt, withoutValue, withValue, type KeyTable } from '#base/key-table.ts';
+import { differingKeysInOrder } from '#base/key-table-diff.ts';
 import type { Observer } from '#model/property.ts';
 import type { Draft, Env, Millis, NodeId } from '#model/protocol.ts';
 import { shallowEqual } from '#model/turn.ts';
 import type { Moment, World } from '#model/world.ts';
 import { claimsOf } from '#protocols/shared/kit/verify/claims.ts';
-import { observeFaultFree, type FaultFreeSince, type Tolerance } from '#protocols/shared/kit/verify/premises.ts';
+import type { Tolerance } from '#protocols/shared/kit/verify/premises.ts';
+import { observeFaultFree, type FaultFreeSince } from '#protocols/shared/kit/verify/fault-free.ts';
 import { latestOf } from '#protocols/shared/kit/verify/records.ts';
 import { valueText, type Copy } from '#protocols/multi-primary/node/copy.ts';
 import type { ClaimParams } from '#protocols/multi-primary/node/notes.ts';

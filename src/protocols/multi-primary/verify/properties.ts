@@ -11,7 +11,7 @@ import {
   type PropertyEntry,
   type PropertyParamsOf,
 } from '#protocols/shared/kit/verify/properties.ts';
-import { faultFreePremise, latencyIn } from '#protocols/shared/kit/verify/premises.ts';
+import { faultFreePremise, latencyIn } from '#protocols/shared/kit/verify/fault-free.ts';
 import { guarded, rulesIn, type RuleTable } from '#protocols/shared/kit/verify/rules.ts';
 import { commandText, isCommand } from '#protocols/multi-primary/node/commands.ts';
 import { valueOf, valueText } from '#protocols/multi-primary/node/copy.ts';

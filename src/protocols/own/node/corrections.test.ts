@@ -1,6 +1,6 @@
 /** @module-tag slow */
 import { expect, test } from 'vitest';
-import { correctionsAfter } from '#app/share/format.ts';
+import { correctionsAfter } from '#app/share/older-formats.ts';
 import { loadOwnPlugin } from '#hosts/own/load.ts';
 import { ownFile } from '#testing/own-protocols/own-files.ts';
 import { playUntil } from '#testing/languages/run-texts.ts';

@@ -7,7 +7,7 @@ import type { Description } from '#protocols/own/description.ts';
 import type { Durable, Message, State } from '#protocols/own/node/state.ts';
 import { isClientAnswer } from '#protocols/shared/client/node/wire.ts';
 import { isInterference } from '#protocols/shared/kit/interference.ts';
-import type { FaultFreeSince } from '#protocols/shared/kit/verify/premises.ts';
+import type { FaultFreeSince } from '#protocols/shared/kit/verify/fault-free.ts';
 import { initialLinearizations, updateLinearizations, type Linearizations } from './linearizations.ts';
 import { initialSettling, isCalm, observeSettling, settlingTime, type Settling } from './settling.ts';
 import { observeStory, type StorySoFar } from './story-so-far.ts';

@@ -5,7 +5,7 @@ import type { Moment, World } from '#model/world.ts';
 import type { Description } from '#protocols/own/description.ts';
 import type { Durable, Message, State } from '#protocols/own/node/state.ts';
 import { firesEarly, isInterference } from '#protocols/shared/kit/interference.ts';
-import { isFaultFree } from '#protocols/shared/kit/verify/premises.ts';
+import { isFaultFree } from '#protocols/shared/kit/verify/fault-free.ts';
 
 const DEFAULT_SETTLING_MS = 1_000;
 

@@ -1,7 +1,8 @@
 /** English explanations of notes, and the descriptions and violation messages of properties. */
 import type { PaxosRule } from '#protocols/paxos/node/rules.ts';
 import { ballotLabel, roundOf } from '#protocols/shared/ballots/node/ballot.ts';
-import { inBallot, list } from '#protocols/shared/kit/strings/en-phrases.ts';
+import { list } from '#protocols/shared/kit/strings/en-phrases.ts';
+import { inBallot } from '#protocols/shared/ballots/strings/en-phrases.ts';
 import { propertyTexts, noteTexts } from '#protocols/shared/kit/strings/texts.ts';
 import type { PropertyParams } from '#protocols/paxos/verify/properties.ts';
 import type { NoteParams } from '#protocols/paxos/node/notes.ts';

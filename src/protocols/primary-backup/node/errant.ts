@@ -2,7 +2,8 @@
  * Errant writes: those that a MySQL or MariaDB replica has applied although the primary does not have them. They stay
  * out of the replica's log, and lie over its data as whole rows, as in row-based replication.
  */
-import { differingKeysInOrder, valueAt, type KeyTable } from '#base/key-table.ts';
+import { valueAt, type KeyTable } from '#base/key-table.ts';
+import { differingKeysInOrder } from '#base/key-table-diff.ts';
 import { execute, isKeyValue, keyValueText, type KeyValueCommand } from '#protocols/shared/client/node/key-value.ts';
 import { addEntry } from './commit.ts';
 import { branchAt, entriesBetween, isInSpans, lastIndex, spansAfter } from './log.ts';

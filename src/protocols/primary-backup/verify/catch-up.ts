@@ -1,7 +1,8 @@
 /** Tracks whether the replicas keep up with the primary while there are no faults. */
 import type { Millis, NodeId } from '#model/protocol.ts';
 import type { Moment, World } from '#model/world.ts';
-import { observeFaultFree, type FaultFreeSince, type Tolerance } from '#protocols/shared/kit/verify/premises.ts';
+import type { Tolerance } from '#protocols/shared/kit/verify/premises.ts';
+import { observeFaultFree, type FaultFreeSince } from '#protocols/shared/kit/verify/fault-free.ts';
 import { policyOf } from '#protocols/primary-backup/node/presets.ts';
 import { memoryOf } from '#protocols/shared/kit/verify/records.ts';
 import { branchAt } from '#protocols/primary-backup/node/log.ts';

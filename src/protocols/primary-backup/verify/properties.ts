@@ -1,5 +1,6 @@
 /** The properties of primary-backup replication. Most can fail without being violated, depending on the configuration. */
-import { differingKeys, valueAt, type KeyTable } from '#base/key-table.ts';
+import { valueAt, type KeyTable } from '#base/key-table.ts';
+import { differingKeys } from '#base/key-table-diff.ts';
 import { exemptionOf, type Assumption, type Exemption } from '#model/property.ts';
 import type { Params, Plain } from '#model/protocol.ts';
 import { unquote } from '#model/setting-value.ts';
@@ -9,7 +10,7 @@ import type { Moment } from '#model/world.ts';
 import { execute, isKeyValue, keyValueText } from '#protocols/shared/client/node/key-value.ts';
 import { firstViolation, propertiesFromTable, propertyMakers } from '#protocols/shared/kit/verify/properties.ts';
 import type { PropertyParamsOf } from '#protocols/shared/kit/verify/properties.ts';
-import { faultFreePremise, latencyIn } from '#protocols/shared/kit/verify/premises.ts';
+import { faultFreePremise, latencyIn } from '#protocols/shared/kit/verify/fault-free.ts';
 import { latestOf, memoryOf } from '#protocols/shared/kit/verify/records.ts';
 import { errantKeys } from '#protocols/primary-backup/node/errant.ts';
 import {

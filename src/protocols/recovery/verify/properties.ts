@@ -1,5 +1,6 @@
 /** The properties of backups and recoveries, the rules that they depend on, and the model checker's setup. */
-import { differingKeysInOrder, keyCount, valueAt } from '#base/key-table.ts';
+import { keyCount, valueAt } from '#base/key-table.ts';
+import { differingKeysInOrder } from '#base/key-table-diff.ts';
 import { at } from '#base/sequence.ts';
 import { exemptionOf, type Exemption } from '#model/property.ts';
 import type { Params } from '#model/protocol.ts';

@@ -2,7 +2,7 @@
  * Anti-entropy (Dynamo §4.7). Two replicas compare hash trees of the arcs that they share, and exchange the keys under
  * the leaves that differ.
  */
-import { pickKeys } from '#base/key-table.ts';
+import { pickKeys } from '#base/key-table-diff.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { sameItem } from '#protocols/shared/conflicts/node/items.ts';
 import { childrenOf, depthOf, isLeaf } from './merkle.ts';

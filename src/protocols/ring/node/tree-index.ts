@@ -3,7 +3,8 @@
  * its state. The index remembers the store that it last saw, and rehashes only the leaves whose keys have changed.
  */
 import { countWhile } from '#base/binary-search.ts';
-import { differingKeys, EMPTY_TABLE, valueAt } from '#base/key-table.ts';
+import { EMPTY_TABLE, valueAt } from '#base/key-table.ts';
+import { differingKeys } from '#base/key-table-diff.ts';
 import { cachedPerName } from '#base/maps.ts';
 import { digestOf } from './items.ts';
 import { EMPTY_TREE, leafOf, withLeaf, type Tree } from './merkle.ts';

@@ -1,5 +1,6 @@
 /** Records the removals, overlapping moves and forgotten changes of the ring, and the writes that they endanger. */
-import { differingKeys, toObject, valueAt, withValue } from '#base/key-table.ts';
+import { toObject, valueAt, withValue } from '#base/key-table.ts';
+import { differingKeys } from '#base/key-table-diff.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { isForward, sameRing } from '#protocols/ring/node/membership.ts';
 import { allReplicasOf, type Cluster } from '#protocols/ring/node/routes.ts';

@@ -1,13 +1,6 @@
 /** The observer's record of repair: pending hints and read repairs, and hash tree comparisons. */
-import {
-  differingKeysInOrder,
-  EMPTY_TABLE,
-  toObject,
-  valueAt,
-  withoutValue,
-  withValue,
-  type KeyTable,
-} from '#base/key-table.ts';
+import { EMPTY_TABLE, toObject, valueAt, withoutValue, withValue, type KeyTable } from '#base/key-table.ts';
+import { differingKeysInOrder } from '#base/key-table-diff.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
 import { idsOf } from '#protocols/shared/conflicts/node/items.ts';
 import type { ServerDurable } from '#protocols/ring/node/state.ts';

@@ -5,7 +5,8 @@
  * Bernstein and Goodman 1981), so there are no deadlocks. Abort is presumed (Mohan et al. 1986). Each participant's
  * part is fixed when the transaction begins.
  */
-import { pickKeys, tableOf } from '#base/key-table.ts';
+import { tableOf } from '#base/key-table.ts';
+import { pickKeys } from '#base/key-table-diff.ts';
 import { getOwn, mergeOwn } from '#base/own.ts';
 import { withKey, withoutKey, type Table } from '#base/table.ts';
 import type { Env, Plain } from '#model/protocol.ts';

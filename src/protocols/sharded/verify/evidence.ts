@@ -4,7 +4,8 @@
  */
 import { canonical } from '#base/fingerprint.ts';
 import { KeyFilter } from '#base/key-filter.ts';
-import { EMPTY_TABLE, pickKeys, valueAt, withoutValue, withValue, type KeyTable } from '#base/key-table.ts';
+import { EMPTY_TABLE, valueAt, withoutValue, withValue, type KeyTable } from '#base/key-table.ts';
+import { pickKeys } from '#base/key-table-diff.ts';
 import { cachedPerName, cachedPerObject } from '#base/maps.ts';
 import { getOwn } from '#base/own.ts';
 import { EMPTY_MAP, lookUp, withEntry, type PersistentMap } from '#base/persistent-map.ts';

@@ -21,7 +21,8 @@ import type {
   Outcome,
   ShardId,
 } from '#protocols/sharded/node/state.ts';
-import { observeFaultFree, type FaultFreeSince, type Tolerance } from '#protocols/shared/kit/verify/premises.ts';
+import type { Tolerance } from '#protocols/shared/kit/verify/premises.ts';
+import { observeFaultFree, type FaultFreeSince } from '#protocols/shared/kit/verify/fault-free.ts';
 import { isTransaction } from '#protocols/shared/transactions/node/operations.ts';
 import { numberSetting } from '#protocols/sharded/node/settings.ts';
 import { EMPTY_REFERENCE, observeReference, type Reference } from './evidence.ts';

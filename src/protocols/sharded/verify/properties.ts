@@ -11,7 +11,7 @@ import {
   type PropertyEntry,
   type PropertyParamsOf,
 } from '#protocols/shared/kit/verify/properties.ts';
-import { faultFreePremise } from '#protocols/shared/kit/verify/premises.ts';
+import { faultFreePremise } from '#protocols/shared/kit/verify/fault-free.ts';
 import { hasEnded, overdue, type Since } from '#protocols/shared/kit/verify/liveness.ts';
 import { raftGroupChecker } from '#protocols/raft/verify/group.ts';
 import { liveShards } from '#protocols/sharded/node/layout.ts';

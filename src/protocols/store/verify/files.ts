@@ -2,7 +2,8 @@
  * Checks deduplicated files. A file must hold a reference to each of its chunks. That is checked whenever it could stop
  * being true: when a write is acknowledged, a reference disappears, a leader takes over, or a move or a restore ends.
  */
-import { changedKeys, entriesOf, lookUp } from '#base/persistent-map.ts';
+import { entriesOf, lookUp } from '#base/persistent-map.ts';
+import { changedKeys } from '#base/persistent-map-diff.ts';
 import type { Draft, OpId } from '#model/protocol.ts';
 import type { World } from '#model/world.ts';
 import type { Machine } from '#protocols/store/node/machine-state.ts';

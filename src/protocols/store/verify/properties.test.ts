@@ -1,7 +1,7 @@
 /** Each property catches the rule that it depends on, and none is violated in random tests. */
 import { expect, test } from 'vitest';
 import { extend, firstBranch } from '#app/run/branch.ts';
-import { createOrigin } from '#app/share/origin.ts';
+import { createOrigin } from '#app/share/create-origin.ts';
 import { resultsAt } from '#app/narration/verdicts/outcome-at.ts';
 import { runToEnd } from '#base/run-to-end.ts';
 import { searchViolation } from '#checks/explore/plugin/find.ts';

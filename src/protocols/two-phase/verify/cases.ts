@@ -1,5 +1,5 @@
 /** When each property of two-phase commit has had a real case, unless its own definition says so. */
-import { faultFreePremise } from '#protocols/shared/kit/verify/premises.ts';
+import { faultFreePremise } from '#protocols/shared/kit/verify/fault-free.ts';
 import { claims, hasSent, type Cases } from '#protocols/shared/kit/verify/properties.ts';
 import type { Durable, Message, State } from '#protocols/two-phase/node/state.ts';
 import { answerIn, TOLERANCE, type TwoPhaseObserved } from './observer.ts';

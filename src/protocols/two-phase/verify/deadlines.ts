@@ -1,7 +1,7 @@
 /** How long a transaction may stay in doubt or unacknowledged once there are no faults. */
 import type { Env, Millis, NodeId } from '#model/protocol.ts';
 import { overdue } from '#protocols/shared/kit/verify/liveness.ts';
-import { latencyIn } from '#protocols/shared/kit/verify/premises.ts';
+import { latencyIn } from '#protocols/shared/kit/verify/fault-free.ts';
 import { firstViolation } from '#protocols/shared/kit/verify/properties.ts';
 import { explainedFactor } from '#protocols/shared/kit/verify/setbacks.ts';
 import { numberSetting } from '#protocols/two-phase/node/settings.ts';

@@ -3,7 +3,8 @@
  * (SyncRequestProcessor.java). A snapshot taken while transactions continue is fuzzy (ZooKeeper, USENIX ATC 2010,
  * §4.3). It is named after the last transaction delivered before it began, and recovery replays the log from there.
  */
-import { EMPTY_TABLE, keyAfter, keyCount, valueAt, withValue } from '#base/key-table.ts';
+import { EMPTY_TABLE, keyCount, valueAt, withValue } from '#base/key-table.ts';
+import { keyAfter } from '#base/key-table-scans.ts';
 import type { Machine } from '#protocols/shared/client/node/machine.ts';
 import { withLastWrites } from './client-order.ts';
 import { lacks } from './corrections.ts';

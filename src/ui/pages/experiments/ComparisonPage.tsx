@@ -4,7 +4,7 @@ import { updatePage } from '#app/site/address/history.ts';
 import type { PagePath } from '#app/site/address/site-address.ts';
 import { decodePair, encodePair } from '#app/tool-pages/experiments/pair-link.ts';
 import type { Suite } from '#app/tool-pages/experiments/suite.ts';
-import type { KnownPlugins } from '#ui/shared/loading/plugins.ts';
+import type { KnownPlugins } from '#ui/shared/loading/use-plugins.ts';
 import { ViewFrame } from '#ui/shared/page/ViewFrame.tsx';
 import controls from '#ui/shared/theme/controls.module.css';
 import { useLab, useStrings } from '#ui/shared/use-lab.ts';

@@ -8,7 +8,7 @@ import { openCell, openCells } from '#app/tool-pages/experiments/open.ts';
 import type { Cell, Suite } from '#app/tool-pages/experiments/suite.ts';
 import { inSlices } from '#app/run/slices.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
-import type { LoadedPlugin } from '#ui/shared/loading/plugins.ts';
+import type { LoadedPlugin } from '#ui/shared/loading/use-plugins.ts';
 import { Select } from '#ui/shared/theme/Select.tsx';
 import { IconButton } from '#ui/shared/theme/IconButton.tsx';
 import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';

@@ -3,7 +3,7 @@ import { useEffect, useEffectEvent, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import { exploration, isOutdated } from '#app/tool-pages/explore/explore.ts';
 import { isOwnName } from '#model/own-name.ts';
-import { usePluginsWithOwn } from '#ui/shared/loading/plugins.ts';
+import { usePluginsWithOwn } from '#ui/shared/loading/use-plugins.ts';
 import type { PageProps } from '#ui/shared/page/ViewFrame.tsx';
 import { usePhone } from '#ui/shared/tool/Panel.tsx';
 import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';

@@ -7,7 +7,7 @@ import { withLabel } from '#base/prose.ts';
 import { shortName } from '#model/own-name.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { RuleId } from '#model/protocol.ts';
-import type { LoadedPlugin } from '#ui/shared/loading/plugins.ts';
+import type { LoadedPlugin } from '#ui/shared/loading/use-plugins.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { MenuPopup } from '#ui/shared/theme/MenuPopup.tsx';
 import { Select } from '#ui/shared/theme/Select.tsx';

@@ -11,7 +11,7 @@ import { linkOf } from '#app/tool-pages/explore/watch.ts';
 import { isOwnName } from '#model/own-name.ts';
 import { pluginForSearch } from '#model/plugin.ts';
 import { useLocalContent, usePageLink } from '#ui/shared/copy/page-link.ts';
-import type { LoadedPlugin } from '#ui/shared/loading/plugins.ts';
+import type { LoadedPlugin } from '#ui/shared/loading/use-plugins.ts';
 import { Headline } from '#ui/shared/tool/Headline.tsx';
 import type { PanelProps, ToolDrawer } from '#ui/shared/tool/Panel.tsx';
 import tool from '#ui/shared/tool/tool.module.css';

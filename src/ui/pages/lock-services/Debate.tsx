@@ -7,7 +7,7 @@ import { beginScenario } from '#app/play/scenarios/open-scenario.ts';
 import { presetNamed } from '#model/scenario-preset.ts';
 import shared from '#ui/pages/experiments/experiments.module.css';
 import { Citation } from '#ui/shared/references/Citation.tsx';
-import type { LoadedPlugin } from '#ui/shared/loading/plugins.ts';
+import type { LoadedPlugin } from '#ui/shared/loading/use-plugins.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import styles from './Debate.module.css';

@@ -3,7 +3,7 @@
  */
 import { lockSuite } from '#app/tool-pages/lock-services/suite.ts';
 import { ComparisonPage } from '#ui/pages/experiments/ComparisonPage.tsx';
-import { usePlugins } from '#ui/shared/loading/plugins.ts';
+import { usePlugins } from '#ui/shared/loading/use-plugins.ts';
 import type { PageProps } from '#ui/shared/page/ViewFrame.tsx';
 import { useStrings } from '#ui/shared/use-lab.ts';
 import { Debate } from './Debate.tsx';

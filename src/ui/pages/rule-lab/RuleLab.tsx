@@ -6,7 +6,7 @@ import { VIOLATIONS } from '#app/tool-pages/rule-lab/violations.ts';
 import { subjectStrings } from '#app/site/subjects/strings/en.ts';
 import { groupByFamily, KEY_PLACEMENT } from '#app/site/subjects/subjects.ts';
 import { usePageLink } from '#ui/shared/copy/page-link.ts';
-import { usePlugins, type LoadedPlugin } from '#ui/shared/loading/plugins.ts';
+import { usePlugins, type LoadedPlugin } from '#ui/shared/loading/use-plugins.ts';
 import { useSubjects } from '#ui/shared/loading/subjects.ts';
 import { ViewFrame, type PageProps } from '#ui/shared/page/ViewFrame.tsx';
 import controls from '#ui/shared/theme/controls.module.css';

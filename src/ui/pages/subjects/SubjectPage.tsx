@@ -5,7 +5,7 @@ import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Subject } from '#model/subject.ts';
 import { lazyPart } from '#ui/shared/loading/lazy.tsx';
 import { Loading } from '#ui/shared/loading/Loading.tsx';
-import { usePlugins } from '#ui/shared/loading/plugins.ts';
+import { usePlugins } from '#ui/shared/loading/use-plugins.ts';
 import { useSubjects } from '#ui/shared/loading/subjects.ts';
 import { NotFound } from '#ui/shared/page/NotFound.tsx';
 import page from '#ui/shared/page/page.module.css';

@@ -11,7 +11,8 @@ import { KEY_PLACEMENT } from '#app/site/subjects/subjects.ts';
 import type { Language } from '#model/language.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { openingScenario, presetNamed } from '#model/scenario-preset.ts';
-import { scenarioMenu, type ScenarioGroup, type Subject } from '#model/subject.ts';
+import type { ScenarioGroup, Subject } from '#model/subject.ts';
+import { scenarioMenu } from '#model/scenario-menu.ts';
 import { claimAddress } from '#ui/shared/claim-address.ts';
 import { subjectPageStrings } from './strings/en.ts';
 

@@ -6,7 +6,7 @@ import type { Lab } from '#app/lab.ts';
 import { beginScenario } from '#app/play/scenarios/open-scenario.ts';
 import { findDifference } from '#app/share/scenario-difference.ts';
 import { subjectStrings } from '#app/site/subjects/strings/en.ts';
-import { scenarioMenu, type ScenarioMenu } from '#model/subject.ts';
+import { scenarioMenu, type ScenarioMenu } from '#model/scenario-menu.ts';
 import { useInteractiveScenarios } from '#ui/run/guide/use-interactive-scenarios.ts';
 import { guideStrings } from '#ui/run/guide/strings/en.ts';
 import { useSubjects } from '#ui/shared/loading/subjects.ts';

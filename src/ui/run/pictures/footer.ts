@@ -1,5 +1,5 @@
 /** Draws the caption below a picture, and the link as a QR code with a clickable label. */
-import { wrap } from '#base/line-breaks.ts';
+import { wrap } from '#base/wrap.ts';
 import type { Sheet } from '#ui/shared/drawing/sheet.ts';
 import { qrCode } from './qr-code.ts';
 import { element } from './svg.ts';

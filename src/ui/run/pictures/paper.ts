@@ -1,7 +1,7 @@
 /** What every picture is drawn with: the colours of its own theme, and the page's typeface. */
 import type { Size } from '#base/geometry.ts';
 import { paletteOf, type Palette } from '#ui/shared/drawing/palette.ts';
-import { embeddedTypeface, systemTypefaces } from '#ui/shared/theme/typeface.ts';
+import { embeddedTypeface, systemTypefaces } from '#ui/shared/theme/picture-typefaces.ts';
 import { plainColour } from './colours.ts';
 import styles from './pictures.module.css';
 import { element, pictureOf, type Picture } from './svg.ts';

@@ -6,12 +6,15 @@ import { loadMenuParts, MenuPartsContext, type MenuParts } from './menu-parts.ts
 
 interface Props extends ButtonProps {
   readonly popup: (Menu: MenuParts) => ReactNode;
+  /** Loads the items together with the menu's own code, so that it opens complete. */
+  readonly preload?: () => Promise<void>;
   readonly onOpenChange?: BaseMenu.Root.Props['onOpenChange'];
 }
 
-export function MenuButton({ popup, onOpenChange, ...button }: Props) {
+export function MenuButton({ popup, preload, onOpenChange, ...button }: Props) {
+  const load = async (): Promise<MenuParts> => (await Promise.all([loadMenuParts(), preload?.()]))[0];
   return (
-    <LazyMenu load={loadMenuParts} button={button}>
+    <LazyMenu load={load} button={button}>
       {(Menu, trigger) => (
         <MenuPartsContext value={Menu}>
           <Menu.Root onOpenChange={onOpenChange}>

@@ -7,7 +7,7 @@ import type { Operation } from '#checks/history.ts';
 import { stopsRequests } from '#model/clients.ts';
 import type { ConclusionLine } from '#model/story/conclusion.ts';
 import { FIXED_LANGUAGE } from '#model/language.ts';
-import { serverOf } from '#model/operation.ts';
+import { serverOf } from '#model/operation-relations.ts';
 import { isLinkOpen, reaches } from '#model/reach.ts';
 import { resultText } from '#model/result.ts';
 import { serversOf } from '#model/servers.ts';

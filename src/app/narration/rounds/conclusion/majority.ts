@@ -1,6 +1,7 @@
 /** Finds out whether a request has failed because its servers had no majority. */
 import type { MissingMajority } from '#app/narration/rounds/strings/en-conclusion.ts';
-import { serversAsked, type Operation } from '#model/operation.ts';
+import type { Operation } from '#model/operation.ts';
+import { serversAsked } from '#model/operation-relations.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { contactsOf, runningAmong } from '#model/reach.ts';
 import { serversIn } from '#model/servers.ts';

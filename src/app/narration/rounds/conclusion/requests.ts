@@ -14,7 +14,8 @@ import {
   type Statement,
   type Summary,
 } from '#model/story/conclusion.ts';
-import { serverOf, type Operation } from '#model/operation.ts';
+import type { Operation } from '#model/operation.ts';
+import { serverOf } from '#model/operation-relations.ts';
 import { resultText } from '#model/result.ts';
 import { keyReadBy } from '#model/strings/en-phrases.ts';
 import { clientLines, obstacleTo } from './clients.ts';

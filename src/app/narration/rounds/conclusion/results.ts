@@ -3,7 +3,8 @@ import { conclusionStrings, type ConclusionStrings } from '#app/narration/rounds
 import type { Voice } from '#app/narration/rounds/voice.ts';
 import { keyValueAccesses, type Access } from '#model/story/accesses.ts';
 import { hasSucceeded, requestInFocus, type EndOfRun, type Statement } from '#model/story/conclusion.ts';
-import { areConcurrent, type Operation } from '#model/operation.ts';
+import type { Operation } from '#model/operation.ts';
+import { areConcurrent } from '#model/operation-relations.ts';
 import { resultText } from '#model/result.ts';
 import { assignmentsIn } from '#model/strings/en-phrases.ts';
 import { inLogOrder, type Account } from './writes.ts';

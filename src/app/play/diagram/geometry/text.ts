@@ -2,7 +2,7 @@
 import type { Label, LabelledColumn } from '#app/play/diagram/layout/labels.ts';
 import { startsWithName } from '#app/plugins/notation.ts';
 import type { Size } from '#base/geometry.ts';
-import { wrap } from '#base/line-breaks.ts';
+import { wrap } from '#base/wrap.ts';
 import { cutToWidth, textWidth } from '#base/text-width.ts';
 
 export const FONT_PX = { node: 13.5, title: 12.5, label: 12, decision: 11, small: 10.5 } as const;

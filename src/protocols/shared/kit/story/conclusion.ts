@@ -11,7 +11,7 @@ import {
   type Summary,
 } from '#model/story/conclusion.ts';
 import type { Language } from '#model/language.ts';
-import { serversAsked } from '#model/operation.ts';
+import { serversAsked } from '#model/operation-relations.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { contactsOf, isInMinority, runningAmong } from '#model/reach.ts';
 import { serversIn } from '#model/servers.ts';

@@ -5,7 +5,7 @@ import type { LoadError } from '#app/share/strings/load-error.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { timerText } from '#model/protocol-strings.ts';
 import type { Language } from '#model/language.ts';
-import { withPlannedNodes } from '#model/servers.ts';
+import { withPlannedNodes } from '#model/planned-nodes.ts';
 import { sentenceOnPage } from '#model/setting-titles.ts';
 import { readPlanned } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';

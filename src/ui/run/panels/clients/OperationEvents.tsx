@@ -1,6 +1,6 @@
 /** Lists the events that an operation caused between its call and its return. Each line links to its event. */
 import { useMemo } from 'react';
-import { eventsInside } from '#app/narration/verdicts/verdict.ts';
+import { eventsInside } from '#app/narration/verdicts/verdict-details.ts';
 import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import { measureStrings } from '#ui/shared/format/strings/en.ts';
 import { nowOf, type Operation } from '#ui/run/now.ts';

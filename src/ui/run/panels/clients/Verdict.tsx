@@ -3,7 +3,8 @@ import { CircleHelp, CircleX, Route, ShieldCheck, TriangleAlert } from 'lucide-r
 import { useEffect, useState } from 'react';
 import type { Branch } from '#app/run/branch.ts';
 import { sequentialAt } from '#app/run/checkers/guarantee.ts';
-import { convergenceAt, lostAt, MOST_WAYS, verdictAt, type Verdict as Known } from '#app/narration/verdicts/verdict.ts';
+import { lostAt, MOST_WAYS, verdictAt, type Verdict as Known } from '#app/narration/verdicts/verdict.ts';
+import { convergenceAt } from '#app/narration/verdicts/verdict-details.ts';
 import { outcomeStrings } from '#app/narration/verdicts/strings/en.ts';
 import { useOutcome } from '#ui/run/panels/properties/property-status.ts';
 import type { OpId } from '#model/protocol.ts';

@@ -3,17 +3,7 @@
  * cells, so the focus follows once the cell has been drawn.
  */
 import { useLayoutEffect, useRef, useState } from 'react';
-
-export interface Cursor {
-  readonly row: number;
-  readonly column: number;
-}
-
-/** Inclusive bounds. */
-interface Bounds {
-  readonly first: Cursor;
-  readonly last: Cursor;
-}
+import { afterKey, type Cursor, type Bounds } from './grid-keys.ts';
 
 /** `cellAt` returns a cell's element if it is drawn, and `reveal` scrolls to a column. */
 export function useGridCursor(
@@ -40,30 +30,4 @@ export function useGridCursor(
     reveal(next.column);
   };
   return { cursor, onKeyDown };
-}
-
-/** Returns null if the key does not move the cursor. */
-export function afterKey(key: string, { row, column }: Cursor, { first, last }: Bounds): Cursor | null {
-  const toRow = (to: number) => ({ row: clamped(to, first.row, last.row), column });
-  const toColumn = (to: number) => ({ row, column: clamped(to, first.column, last.column) });
-  switch (key) {
-    case 'ArrowLeft':
-      return toColumn(column - 1);
-    case 'ArrowRight':
-      return toColumn(column + 1);
-    case 'ArrowUp':
-      return toRow(row - 1);
-    case 'ArrowDown':
-      return toRow(row + 1);
-    case 'Home':
-      return toColumn(first.column);
-    case 'End':
-      return toColumn(last.column);
-    default:
-      return null;
-  }
-}
-
-function clamped(value: number, least: number, most: number): number {
-  return Math.max(least, Math.min(most, value));
 }

@@ -6,7 +6,7 @@ import { useLayoutEffect, useRef, useState, type KeyboardEvent, type RefObject, 
 import type { LogRow } from '#model/panels/panels.ts';
 import { reachedByPointer } from '#ui/shared/keyboard/reached.ts';
 import { countCovered, placeOf } from './columns.ts';
-import { afterKey, type Cursor } from './use-grid-cursor.ts';
+import { afterKey, type Cursor } from './grid-keys.ts';
 import type { Layout } from './use-layout.ts';
 
 interface Grid {

@@ -1,7 +1,7 @@
 import { afterEach, expect, test, vi } from 'vitest';
 import { ExercisePlayer, showStart } from '#app/learn/exercises/exercise-player.ts';
 import { challengeNamed } from '#app/learn/exercises/link.ts';
-import { placeIn } from '#app/learn/guide/place.ts';
+import { placeIn } from '#app/learn/guide/place-in-run.ts';
 import { startGuide } from '#app/learn/open/guide.ts';
 import { openFragment } from '#app/site/address/address.ts';
 import { pressOn } from '#testing/narration/presses.ts';

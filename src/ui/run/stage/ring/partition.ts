@@ -3,7 +3,7 @@
  * the sides, each node has its side's letter, and a list names them.
  */
 import { boxAround, series, type Box, type Point, type Size } from '#base/geometry.ts';
-import { wrap } from '#base/line-breaks.ts';
+import { wrap } from '#base/wrap.ts';
 import { textWidth } from '#base/text-width.ts';
 import type { NodeId } from '#model/protocol.ts';
 import type { World } from '#model/world.ts';

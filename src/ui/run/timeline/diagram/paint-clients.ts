@@ -2,7 +2,7 @@
  * Paints two overlays on the clients' lanes: the operations involved in a wrong result, and a line that orders the
  * operations.
  */
-import { involvedIn, orderAt } from '#app/narration/verdicts/verdict.ts';
+import { involvedIn, orderAt } from '#app/narration/verdicts/verdict-details.ts';
 import type { OpId } from '#model/protocol.ts';
 import { strokeOrder } from '#ui/shared/drawing/strokes.ts';
 import { pointsOf } from '#ui/shared/drawing/order-line.ts';

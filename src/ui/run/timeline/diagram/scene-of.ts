@@ -2,7 +2,7 @@
 import { propertyTitle } from '#app/plugins/property-strings.ts';
 import { guaranteeOf } from '#app/run/branch.ts';
 import type { LabState } from '#app/state.ts';
-import { promiseStrings } from '#app/narration/verdicts/verdict.ts';
+import { promiseStrings } from '#app/narration/verdicts/verdict-details.ts';
 import type { Scene } from './scene.ts';
 import type { Tracks } from '#app/play/tracks/tracks.ts';
 import { epochColour } from '#app/plugins/epoch-colours.ts';

@@ -1,0 +1,2 @@
+/** The page has this many lines under a headline. */
+export const MOST_LINES = 2;
