@@ -23,6 +23,13 @@ describe.each(NAMES)('%s in random sites', (name) => {
     expect(events).toBeGreaterThan(500);
   });
 
+  test('has names with hyphens and dots in some tests, and the usual ones in others', async () => {
+    const plugin = await load(name);
+    const tests = shaped(plugin, await plugin.randomTests(), { sites: true });
+    const firsts = Array.from({ length: 40 }, (_, seed) => tests(seed + 1, []).scenario.servers[0]);
+    expect(firsts).toEqual(expect.arrayContaining(['n1', 'fra-1', '10.0.2.20']));
+  });
+
   test('fits in a link, whichever server shrinking removes', async () => {
     const plugin = await load(name);
     const tests = shaped(plugin, await plugin.randomTests(), { sites: true });

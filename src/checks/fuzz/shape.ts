@@ -10,6 +10,7 @@ import type { RandomTest, RandomTests } from '#model/random-test.ts';
 import type { Millis, Plain } from '#model/protocol.ts';
 import type { Planned, Scenario } from '#model/trace.ts';
 import { linkId } from '#model/world.ts';
+import { withRandomNames } from './random-names.ts';
 import { inRandomSites } from './random-sites.ts';
 import { settingsError } from './settings-error.ts';
 import { FAULTS, type VariationDraft, type Fault } from './variation.ts';
@@ -39,7 +40,7 @@ export interface Shape {
   /** The mean virtual time between faults. */
   readonly every?: Millis;
   readonly settings?: { readonly [key: string]: Plain };
-  /** Spreads each cluster over random sites, which also fail. The protocol must take sites. */
+  /** Spreads each cluster over random sites, which also fail, and often renames its servers. The protocol must take sites. */
   readonly sites?: true;
   /** Starts new servers during each run, and makes members of them. The tests must have `withNewServers`. */
   readonly newServers?: true;
@@ -53,7 +54,10 @@ export function shaped(plugin: ProtocolPlugin, randomTests: RandomTests, shape: 
     const own = fitting(plugin, randomTests, shape, seed, off);
     const faulty = faults === undefined && every === undefined ? own : withFaults(plugin, own, seed, shape);
     const test = shape.newServers ? randomTests.withNewServers!(faulty, seed) : faulty;
-    return after(plan, shape.sites ? inRandomSites(plugin.protocol, test, seed) : test);
+    if (!shape.sites) return after(plan, test);
+    // The user's plan and settings may refer to the usual names.
+    const named = plan.length === 0 && shape.settings === undefined ? withRandomNames(test, seed) : test;
+    return after(plan, inRandomSites(plugin.protocol, named, seed));
   };
 }
 

@@ -47,10 +47,12 @@ const MOST_EVENTS = 600;
 const SNAPSHOTS = 6;
 
 const cases = ([raft, paxos, multiPaxos, zab, twoPhase, ring] as readonly ProtocolPlugin[]).flatMap((plugin) =>
-  plugin.scenarios.map(({ id }, index) => {
-    const style = STYLES[index % STYLES.length]!;
-    return { name: `${plugin.protocol.name}/${id} with ${style.server(0)}`, plugin, id, style };
-  }),
+  plugin.scenarios
+    .filter(({ scenario }) => scenario.sites === undefined)
+    .map(({ id }, index) => {
+      const style = STYLES[index % STYLES.length]!;
+      return { name: `${plugin.protocol.name}/${id} with ${style.server(0)}`, plugin, id, style };
+    }),
 );
 
 function stringsIn(value: unknown): readonly string[] {

@@ -4,11 +4,11 @@ import { raftSubjectStrings } from './strings/subject.ts';
 export const subject: SubjectDescription = {
   strings: raftSubjectStrings,
   comparedWith: 'etcd',
-  featured: ['split-vote', 'minority-leader', 'joint-consensus'],
+  featured: ['split-vote', 'minority-leader', 'three-regions'],
   picture: 'new-leader',
   groups: {
     basics: ['replication', 'snapshot'],
-    failures: ['figure-7', 'figure-8', 'different-members', 'forced-recovery'],
+    failures: ['figure-7', 'figure-8', 'different-members', 'forced-recovery', 'three-regions', 'two-data-centres'],
     advanced: [
       'read-index',
       'lease',
@@ -19,6 +19,7 @@ export const subject: SubjectDescription = {
       'leadership-transfer',
       'leader-leaves',
       'pre-vote-migration',
+      'far-leader',
     ],
   },
   guarantees: ['leader-crash', 'reordered-append', 'minority-leader'],

@@ -58,7 +58,7 @@ const atLeast = (count: string, found: readonly unknown[]): unknown => found.len
 
 /** Each function returns what the phrase refers to, or something falsy if the server does not have it. */
 const PHRASES: readonly (readonly [RegExp, (one: Server, ...parts: string[]) => unknown])[] = [
-  [/its vote for (n\d) in term (\d+)/, (one, node, term) => one.votedFor === node && one.currentTerm === Number(term)],
+  [/its vote for (\S+) in term (\d+)/, (one, node, term) => one.votedFor === node && one.currentTerm === Number(term)],
   [
     /its vote for (\S+) in ballot ([\w:]+)/,
     (one, value, ballot) => one.vVal === value && ballotLabel(one.vBal!) === ballot,

@@ -31,7 +31,8 @@ export function findSiteEvents<E extends Event>({ scenario }: Voice, events: rea
       return [{ site, type: 'crash', events: crashes } as SiteEvent<E>];
     const wasDown = servers.every((id) => isDownIn(events[0]!.was, id));
     const isBack = servers.every((id) => !isDownIn(world, id) || world.nodes[id]!.boots === 0);
-    return restarts.length > 0 && wasDown && isBack ? [{ site, type: 'restart', events: restarts }] : [];
+    // A single server's own sentence says more.
+    return restarts.length > 1 && wasDown && isBack ? [{ site, type: 'restart', events: restarts }] : [];
   });
 }
 

@@ -1,13 +1,14 @@
 /** The size of a cluster as the user sees it. A scenario that lists its members also has spare servers, which do not count. */
 import { renameNodes } from '#model/choice-nodes.ts';
 import { renameIn } from '#model/name-syntax.ts';
-import type { ProtocolPlugin } from '#model/plugin.ts';
+import { isOwnCluster, type ProtocolPlugin } from '#model/plugin.ts';
 import type { NodeId, Plain } from '#model/protocol.ts';
 import { formerSettings } from '#model/preset-versions.ts';
+import { renameScenario } from '#model/rename-scenario.ts';
 import type { Planned, Scenario } from '#model/trace.ts';
 import { LIMITS } from '#model/world.ts';
 import { foundersOf } from './founders.ts';
-import { withSizeInSites } from './layout.ts';
+import { nextName, withSizeInSites } from './layout.ts';
 import { actorsIn, regroup } from './regroup.ts';
 import { resized } from './resize.ts';
 
@@ -26,11 +27,27 @@ export function withClusterSize(
   options: SizeOptions = {},
 ): Scenario {
   if (scenario.sites !== undefined) return withSizeInSites(plugin, scenario, size, options.total);
+  if (isOwnCluster(plugin, scenario)) return withOwnNamesKept(plugin, scenario, size, options);
   const config = formerSettings(plugin, scenario.config);
   if (config === scenario.config) return withMembers(plugin, scenario, size, options);
   if (size === foundersOf(plugin, scenario).length && options.total === undefined) return scenario;
   const former = withMembers(plugin, { ...scenario, config }, size, options);
   return { ...former, config: plugin.founders?.arrange?.({ ...former, plan: scenario.plan }) ?? former.config };
+}
+
+/** Resizes the scenario under the usual names. A new server is then named after the one before it. */
+function withOwnNamesKept(plugin: ProtocolPlugin, scenario: Scenario, size: number, options: SizeOptions): Scenario {
+  const founders = foundersOf(plugin, scenario);
+  const spares = scenario.servers.filter((id) => !founders.includes(id));
+  const usualNames = new Map(scenario.servers.map((id, index) => [id, `n${index + 1}`]));
+  const sized = withClusterSize(plugin, renameScenario(scenario, usualNames), size, options);
+  const taken = [...scenario.servers, ...scenario.clients];
+  const names = new Map<NodeId, NodeId>();
+  for (const [index, id] of sized.servers.entries()) {
+    const own = index < size ? founders[index] : spares[index - size];
+    names.set(id, own ?? nextName([...names.values()].at(-1)!, [...taken, ...names.values()]));
+  }
+  return renameScenario(sized, names);
 }
 
 /** Whether `withClusterSize` renames the servers in the plan itself. */

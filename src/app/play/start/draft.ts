@@ -1,8 +1,9 @@
 /** The rows that the user types, and the scenario or the problem that they give. */
+import { withClusterSize } from './cluster-size.ts';
 import { resizeLayout, withLayout } from './layout.ts';
 import { resized } from './resize.ts';
 import { envOf } from '#kernel/initial-world.ts';
-import type { ProtocolPlugin } from '#model/plugin.ts';
+import { isOwnCluster, type ProtocolPlugin } from '#model/plugin.ts';
 import type { Env, NodeId, Plain } from '#model/protocol.ts';
 import { errorSentence, sentence, type Sentence } from '#model/sentence.ts';
 import {
@@ -164,8 +165,9 @@ export interface ReadStart {
 
 function withServerCount(plugin: ProtocolPlugin, scenario: Scenario, count: number): Scenario {
   if (count === scenario.servers.length) return scenario;
-  return scenario.sites
-    ? withLayout(plugin, scenario, resizeLayout(scenario, count))
+  if (scenario.sites) return withLayout(plugin, scenario, resizeLayout(scenario, count));
+  return isOwnCluster(plugin, scenario)
+    ? withClusterSize(plugin, scenario, count, { total: count })
     : resized(plugin, scenario, count);
 }
 

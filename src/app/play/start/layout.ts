@@ -1,6 +1,7 @@
 /** Moves a scenario to other servers and sites. */
 import { withSiteSetting } from '#app/share/sites.ts';
 import type { Layout } from '#app/share/steps.ts';
+import { isName } from '#model/name-syntax.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { NodeId, Plain } from '#model/protocol.ts';
 import { LOCAL_LATENCY, pairsOfSites, roundTripBetween } from '#model/sites.ts';
@@ -115,9 +116,10 @@ export function withSizeInSites(
   return { ...moved, plan: keepValidLines(plugin, moved, moved.plan) };
 }
 
-/** Counts up the last number in the name until it is free, or else adds a number. */
+/** Counts up the last number in the name until it is free, or else adds a number. A name that gets too long starts again at n1. */
 export function nextName(name: string, taken: readonly string[]): string {
   if (!taken.includes(name)) return name;
   const next = name.replace(/\d+(?=\D*$)/, (digits) => String(Number(digits) + 1).padStart(digits.length, '0'));
-  return nextName(next === name ? `${name}-2` : next, taken);
+  const longer = next === name ? `${name}-2` : next;
+  return nextName(isName(longer) ? longer : 'n1', taken);
 }

@@ -23,7 +23,10 @@ export const SHAPE_FLAGS = {
     about: `the kinds of faults to inject, separated by commas: ${FAULT_KINDS.join(', ')} (default: chosen by each seed)`,
   },
   every: { value: 'TIME', usage: 'optional', about: 'the average time between faults, for example 200ms' },
-  sites: { about: 'spreads each cluster over random sites, and crashes and cuts off whole sites too' },
+  sites: {
+    about:
+      'spreads each cluster over random sites, often with names such as fra-1, and crashes and cuts off whole sites too',
+  },
   'new-servers': { about: 'in Raft, starts new servers during each run, which join or replace members' },
   set: { ...SET_FLAG, about: 'pins a setting that would otherwise vary by seed (see: settings); repeatable' },
   plan: {

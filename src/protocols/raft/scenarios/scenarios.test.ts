@@ -311,6 +311,20 @@ const CLAIMS: ScenarioExpectations<ScenarioId, Run> = {
     expect(answers(run, 'c1')).toEqual(['put x 1 → null', 'put x 2 → null', 'get x → 1']);
     expect(run.observed.forced).toMatchObject([{ node: 'n3', missed: ['c1.2'] }]);
   },
+  'three-regions': (run) => {
+    expect(run.observed.leaders).toEqual({ 1: 'dub-1', 2: 'fra-2' });
+    expect(['dub-1', 'dub-2'].map((id) => run.world.nodes[id]!.status)).toEqual(['down', 'down']);
+    expect(answers(run, 'c1')).toEqual(['put x 1 → null', 'put x 2 → null']);
+  },
+  'two-data-centres': (run) => {
+    expect(committed(run)).toEqual(['no-op', 'put x 1']);
+    expect(notes(run, 'committed').find(({ with: { index } }) => index === 2)!.at).toBeLessThan(400);
+    expect(run.observed.leaders).toEqual({ 1: 'main-1' });
+  },
+  'far-leader': (run) => {
+    expect(run.observed.leaders).toEqual({ 1: 'fra-1', 2: 'iad-1' });
+    expect(committed(run).filter((value) => value === 'put x 1')).toHaveLength(2);
+  },
   'refused-append': (run) => {
     expect(notes(run, 'append-refused-too-short').every(({ node }) => node === 'n3')).toBe(true);
     expect(notes(run, 'steps-down-for-leader')[0]).toMatchObject({ node: 'n3', with: { leader: 'n1' } });

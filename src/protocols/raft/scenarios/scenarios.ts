@@ -8,6 +8,7 @@ import { FIRST_SCENARIOS, USUAL_SCENARIO } from './first-election.ts';
 import { LEASE_SPECS } from './leases.ts';
 import { PRE_VOTE_SPECS } from './pre-votes.ts';
 import { RECOVERY_SPECS } from './recovery.ts';
+import { SITE_SPECS } from './sites.ts';
 import { FEW_ATTEMPTS, STORY_SPECS } from './stories.ts';
 
 type RaftSpec = PresetSpec<RaftRule, RaftProperty>;
@@ -356,6 +357,7 @@ const SPECS = {
   ...PRE_VOTE_SPECS,
   ...DISK_SPECS,
   ...RECOVERY_SPECS,
+  ...SITE_SPECS,
   ...STORY_SPECS,
 } satisfies { readonly [id: string]: RaftSpec };
 

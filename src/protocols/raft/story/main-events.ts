@@ -41,5 +41,8 @@ export const RAFT_MAIN_EVENTS: { readonly [scenario: string]: MainEvent } = {
   'refused-append': ['note append-refused-too-short n3', 'broken TimeoutSinceLeader'],
   'leader-leaves-in-vain': ['note asks-for-pre-votes n3', 'note pre-vote-refused-leader-alive'],
   'empty-disk': ['reply c1.1 ok', 'note vote-granted n2 candidate=n3', 'note election-won n3'],
+  'three-regions': ['down dub-1', 'note election-won'],
+  'two-data-centres': ['reply c1.1 ok', 'down main-3'],
+  'far-leader': 'reply c1.3 ok',
   'different-members': ['note election-won n1', 'note election-won n3'],
 };

@@ -121,6 +121,12 @@ const english: RaftStrings = {
       Server n2 forgets a committed write and then votes for n3, which never had it.`,
     'different-members': `Servers disagree on the membership
       Server n3 thinks it is the whole cluster, so there are two leaders in the same term.`,
+    'three-regions': `Three regions lose the leader’s site
+      Dublin goes down with the leader. Frankfurt and Virginia still have three of five servers, so they elect another leader and keep taking writes.`,
+    'two-data-centres': `Two data centres are not enough
+      With three servers in Main and two in Standby, the cluster survives the loss of Standby, but not of Main. With two in each, it survives neither.`,
+    'far-leader': `A near leader and a far one
+      For a client in Frankfurt, a write takes about 25 ms with the leader in Frankfurt, and about 160 ms with the leader in Virginia.`,
     'double-vote': `A forgotten vote
       Server n3 forgets its vote when it steps down, votes again in the same term, and so elects a second leader.`,
     'reordered-append': `A delayed, short message

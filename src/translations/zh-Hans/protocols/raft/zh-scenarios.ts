@@ -65,6 +65,12 @@ export const chineseScenarios = scenarioTexts({
     n2 丢失了一次已提交的写入，随后又投票给从未收到这次写入的 n3。`,
   'different-members': `各节点的成员配置不一致
     n3 以为集群里只有自己，于是同一个任期出现了两个 Leader。`,
+  'three-regions': `三个地域，Leader 所在的站点宕机
+    Dublin 连同 Leader 一起宕机。Frankfurt 和 Virginia 仍有 5 个节点中的 3 个，于是选出新的 Leader，继续接受写入。`,
+  'two-data-centres': `双数据中心还不够
+    Main 有 3 个节点、Standby 有 2 个时，集群能承受 Standby 宕机，却不能承受 Main 宕机。两边各有 2 个时，哪一边宕机都不行。`,
+  'far-leader': `近处的 Leader 和远处的 Leader
+    客户端在 Frankfurt。Leader 也在 Frankfurt 时，一次写入约需 25 ms；Leader 在 Virginia 时，约需 160 ms。`,
   'double-vote': `忘记投过的票
     n3 退回 Follower 时忘了自己投过票，在同一个任期又投了一次，结果选出了第二个 Leader。`,
   'reordered-append': `较短的旧消息最后才到
