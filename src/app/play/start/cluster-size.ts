@@ -93,7 +93,7 @@ function withMembers(plugin: ProtocolPlugin, scenario: Scenario, size: number, o
 }
 
 /** Leaves out a line that names a server without a new name. A partition only loses that server, and must be regrouped. */
-export function renameLine([at, choice]: Planned, names: ReadonlyMap<NodeId, NodeId | undefined>): readonly Planned[] {
+function renameLine([at, choice]: Planned, names: ReadonlyMap<NodeId, NodeId | undefined>): readonly Planned[] {
   if (choice.type === 'partition') {
     const groups = choice.groups.map((group) => group.flatMap((id) => (names.has(id) ? (names.get(id) ?? []) : id)));
     return [[at, { ...choice, groups }]];
