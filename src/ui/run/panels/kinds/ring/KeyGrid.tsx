@@ -66,17 +66,13 @@ function tintOf(ring: ServerRing, owner: NodeId | undefined): CSSProperties {
     : colourOf(ring, owner);
 }
 
-export function KeyGrid({
-  title,
-  ring,
-  layout,
-  order,
-  name,
-}: Grid & {
+interface Props extends Grid {
   readonly order: RowOrder;
   readonly title: string;
   readonly name: (node: NodeId) => ReactNode;
-}) {
+}
+
+export function KeyGrid({ title, ring, layout, order, name }: Props) {
   const { columns, left, pitch, margin, head, heading, row, rowGap, isTiny } = layout;
   const pointed = usePointedKey();
   const heights = [

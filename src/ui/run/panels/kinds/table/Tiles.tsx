@@ -34,6 +34,21 @@ const HEADER_PX = { usual: 72, low: 44 } as const;
 
 const cellOf = (cell: string | TableCell): TableCell => (typeof cell === 'string' ? { text: cell } : cell);
 
+function Head({ corner, columns }: { readonly corner: string | undefined; readonly columns: readonly string[] }) {
+  return (
+    <div className={styles.head} role="row">
+      <div role="columnheader">
+        <span className={controls.hidden}>{corner}</span>
+      </div>
+      {columns.map((column) => (
+        <div key={column} role="columnheader">
+          <GlossaryLabel label={column} />
+        </div>
+      ))}
+    </div>
+  );
+}
+
 export function Tiles({ panel, conclusion }: { readonly panel: TablePanel; readonly conclusion: Conclusion }) {
   const [corner, ...columns] = panel.columns;
   const rows = panel.rows.flatMap(({ node, ...row }) => (node === null ? [] : [{ ...row, node }]));
@@ -65,16 +80,7 @@ export function Tiles({ panel, conclusion }: { readonly panel: TablePanel; reado
         onKeyDown={onKeyDown}
         {...tip.handlers}
       >
-        <div className={styles.head} role="row">
-          <div role="columnheader">
-            <span className={controls.hidden}>{corner}</span>
-          </div>
-          {columns.map((column) => (
-            <div key={column} role="columnheader">
-              <GlossaryLabel label={column} />
-            </div>
-          ))}
-        </div>
+        <Head corner={corner} columns={columns} />
         {sides.map(({ row, isTorn, site }, number) => (
           <Fragment key={row.node}>
             {isTorn && <Tear />}
