@@ -10,7 +10,8 @@ import { openSubject } from '#hosts/explore/subject.ts';
 import { shortName } from '#model/own-name.ts';
 import { isOwnPlugin } from '#model/own-tests.ts';
 import { pluginForSearch, type ProtocolPlugin } from '#model/plugin.ts';
-import { DEFAULT_VARIANT, startingBounds, type Bounds, type Setup } from '#model/search-config.ts';
+import { DEFAULT_VARIANT, type Bounds, type Setup } from '#model/search-config.ts';
+import { startingBounds } from '#model/search-setups.ts';
 import { inProductUnits } from '#model/typed-settings.ts';
 import { BadInput } from './bad-input.ts';
 import {

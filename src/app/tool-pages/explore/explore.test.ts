@@ -1,5 +1,6 @@
 /** The search uses exactly the commands that the form shows, which match the command line's defaults. */
-import { DEFAULT_VARIANT, startingBounds } from '#model/search-config.ts';
+import { DEFAULT_VARIANT } from '#model/search-config.ts';
+import { startingBounds } from '#model/search-setups.ts';
 import { plugins } from '#protocols/index.ts';
 import { afterEach, expect, test, vi } from 'vitest';
 import { exploration, setupOf } from './explore.ts';

@@ -4,7 +4,7 @@
  */
 import { expect, test } from 'vitest';
 import { Search, NO_BOUNDS } from '#checks/explore/search.ts';
-import { startingBounds } from '#model/search-config.ts';
+import { startingBounds } from '#model/search-setups.ts';
 import { plugins } from '#protocols/index.ts';
 import raft from '#protocols/raft/index.ts';
 import { PluginSpace } from './space.ts';

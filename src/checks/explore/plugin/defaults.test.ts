@@ -4,7 +4,8 @@
  */
 import { describe, expect, test } from 'vitest';
 import { NO_BOUNDS, Search } from '#checks/explore/search.ts';
-import { DEFAULT_VARIANT, variantSetup } from '#model/search-config.ts';
+import { DEFAULT_VARIANT } from '#model/search-config.ts';
+import { variantSetup } from '#model/search-setups.ts';
 import { plugins } from '#protocols/index.ts';
 import { runsAllCases } from '#testing/vitest/sample.ts';
 import { searchViolation } from './find.ts';

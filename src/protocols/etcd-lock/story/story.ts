@@ -3,7 +3,7 @@ import type { NodeId } from '#model/protocol.ts';
 import { etcdLock } from '#protocols/etcd-lock/etcd-lock.ts';
 import { ETCD_NOTES, type NoteParams } from '#protocols/etcd-lock/node/notes.ts';
 import { etcdStoryStrings } from '#protocols/etcd-lock/strings/en-story.ts';
-import { notesOf } from '#protocols/shared/kit/story/notes.ts';
+import { notesOf } from '#protocols/shared/kit/story/find-notes.ts';
 import type { CallNotes } from '#protocols/shared/locks/node/leader-client.ts';
 import { step, stepOfOperation, type LockLines, type LockScene } from '#protocols/shared/locks/story/scene.ts';
 import { sessionEndLines, sessionLoss } from '#protocols/shared/locks/story/session-lines.ts';

@@ -7,7 +7,7 @@ import type { Layout } from '#protocols/file-store/node/settings.ts';
 import type { StoredCopy } from '#protocols/file-store/node/state.ts';
 import { fileClaims } from '#protocols/file-store/verify/activity.ts';
 import { copiesOn, type FileMoment, type FileWorld } from '#protocols/file-store/verify/health.ts';
-import { hasNote, notesIn } from '#protocols/shared/kit/story/notes.ts';
+import { hasNote, notesIn } from '#protocols/shared/kit/story/find-notes.ts';
 
 /** A copy that the store could no longer use after event `seq`. */
 export interface LostCopy extends Pick<StoredCopy, 'hash' | 'part'> {

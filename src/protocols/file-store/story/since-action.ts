@@ -7,7 +7,7 @@ import { fileStoreStoryStrings } from '#protocols/file-store/strings/en-story.ts
 import type { FileMoment } from '#protocols/file-store/verify/health.ts';
 import type { Observed } from '#protocols/file-store/verify/observer.ts';
 import { latestRequest, nameAction } from '#protocols/shared/kit/story/latest-action.ts';
-import { notesIn } from '#protocols/shared/kit/story/notes.ts';
+import { notesIn } from '#protocols/shared/kit/story/find-notes.ts';
 import { replacedCopies } from './rebuilt.ts';
 
 function notesSince<K extends keyof FileStoreNotes>({ moments, action }: EndOfRun, note: K) {

@@ -8,7 +8,8 @@ import { fileStoreStoryStrings, type FileStoreStoryStrings } from '#protocols/fi
 import { fileSpec } from '#protocols/file-store/verify/spec.ts';
 import type { RaftNotes } from '#protocols/raft/node/group.ts';
 import type { ClientNoteParams } from '#protocols/shared/client/node/client.ts';
-import { notesOf, titled } from '#protocols/shared/kit/story/notes.ts';
+import { titled } from '#protocols/shared/kit/story/notes.ts';
+import { notesOf } from '#protocols/shared/kit/story/find-notes.ts';
 
 type Notes = FileStoreNotes & Pick<RaftNotes, 'election-won'> & Pick<ClientNoteParams, 'client-no-answer'>;
 type FileScene = Scene<Notes, State, Message, Durable>;

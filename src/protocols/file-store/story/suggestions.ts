@@ -8,7 +8,7 @@ import { printContent } from '#protocols/file-store/text/commands.ts';
 import { copiesOn } from '#protocols/file-store/verify/health.ts';
 import type { Observed } from '#protocols/file-store/verify/observer.ts';
 import { SAMPLES } from '#protocols/file-store/view/actions.ts';
-import { hasNote } from '#protocols/shared/kit/story/notes.ts';
+import { hasNote } from '#protocols/shared/kit/story/find-notes.ts';
 import { askAfter, untestedChange } from '#protocols/shared/kit/story/untested.ts';
 import { questionStrings } from '#protocols/shared/kit/strings/en-questions.ts';
 

@@ -8,7 +8,8 @@ import type { Durable, Message, ServerState } from '#protocols/multi-primary/nod
 import { includes, type Vector } from '#protocols/multi-primary/node/vector.ts';
 import { multiPrimaryStoryStrings } from '#protocols/multi-primary/strings/en-story.ts';
 import { failureReasonStrings } from '#protocols/shared/client/strings/en-refusals.ts';
-import { notesOf, titled } from '#protocols/shared/kit/story/notes.ts';
+import { titled } from '#protocols/shared/kit/story/notes.ts';
+import { notesOf } from '#protocols/shared/kit/story/find-notes.ts';
 import { multiPrimaryOutlook } from './outlook.ts';
 
 const updatesIn = (scene: Scene<NoteParams, ServerState, Message, Durable>): number =>

@@ -1,7 +1,8 @@
 /** Completes logs that begin after index 1. What precedes the earliest entry becomes a snapshot that all servers share. */
 import type { Env, Plain } from '#model/protocol.ts';
 import type { Assumed, Disks, Expanded } from '#model/start.ts';
-import { isRecord, readTails } from '#protocols/shared/kit/text/disk.ts';
+import { isRecord } from '#protocols/shared/kit/text/disk.ts';
+import { readTails } from '#protocols/shared/kit/text/disk-contents.ts';
 
 const termOf = (item: Plain = null): number => Number(isRecord(item) ? item['term'] : item);
 const indexOf = (item: Plain = null): number => Number(isRecord(item) ? (item['index'] ?? 1) : 1);

@@ -5,7 +5,7 @@ import type { Line } from '#model/story/story.ts';
 import type { NoteParams } from '#protocols/ring/node/notes.ts';
 import { quorumOf } from '#protocols/ring/node/settings.ts';
 import type { RingStoryStrings } from '#protocols/ring/strings/en-story.ts';
-import { notesOf } from '#protocols/shared/kit/story/notes.ts';
+import { notesOf } from '#protocols/shared/kit/story/find-notes.ts';
 import { askedBy, clientOf, requestOf, tallyOf, type RingLines, type RingScene } from './scene.ts';
 import { writeOf } from './writes.ts';
 

@@ -10,7 +10,7 @@ import type { RingStoryStrings, Write } from '#protocols/ring/strings/en-story.t
 import { idsOn } from '#protocols/ring/verify/causal-history.ts';
 import { disksIn } from '#protocols/ring/verify/records.ts';
 import { cellsOf } from '#protocols/shared/conflicts/node/items.ts';
-import { notesOf } from '#protocols/shared/kit/story/notes.ts';
+import { notesOf } from '#protocols/shared/kit/story/find-notes.ts';
 import { askedBy, clientOf, messageOf, requestOf, routesAt, tallyOf, type RingLines, type RingScene } from './scene.ts';
 
 /** The value is left out if last-writer-wins has already discarded it. */

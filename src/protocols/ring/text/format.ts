@@ -5,7 +5,8 @@
  */
 import { tableOf } from '#base/key-table.ts';
 import type { Env, Plain } from '#model/protocol.ts';
-import { serversOn, storeOn, type Fields } from '#protocols/shared/kit/text/disk.ts';
+import { serversOn, type Fields } from '#protocols/shared/kit/text/disk.ts';
+import { storeOn } from '#protocols/shared/kit/text/disk-contents.ts';
 import type { Item } from '#protocols/shared/conflicts/node/items.ts';
 import { BEFORE, initialVersion } from '#protocols/ring/node/items.ts';
 import { foundingRing } from '#protocols/ring/node/membership.ts';

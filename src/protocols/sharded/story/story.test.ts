@@ -5,7 +5,7 @@ import { parsePlan } from '#model/text.ts';
 import sharded from '#protocols/sharded/index.ts';
 import { shardOf } from '#protocols/sharded/node/layout.ts';
 import type { GroupMachine, Machine, Message, Move, State } from '#protocols/sharded/node/state.ts';
-import { notesIn } from '#protocols/shared/kit/story/notes.ts';
+import { notesIn } from '#protocols/shared/kit/story/find-notes.ts';
 import { faultSchedule, type ScheduleKind } from '#testing/generators/fault-schedules.ts';
 import { consecutiveSeeds } from '#testing/checkers/random-checks.ts';
 import { presetOf } from '#testing/runs/scenario-run.ts';

@@ -9,7 +9,8 @@ import type { Durable, GroupId, Message, ShardId, State } from '#protocols/shard
 import { shardedStoryStrings, type Route, type ShardedStoryStrings } from '#protocols/sharded/strings/en-story.ts';
 import type { ShardedObserved } from '#protocols/sharded/verify/observer.ts';
 import { leadingOf, type ShardedMoment } from '#protocols/sharded/verify/records.ts';
-import { explained, notesOf } from '#protocols/shared/kit/story/notes.ts';
+import { explained } from '#protocols/shared/kit/story/notes.ts';
+import { notesOf } from '#protocols/shared/kit/story/find-notes.ts';
 import { nameOf, outcomeLine } from '#protocols/shared/transactions/story/lines.ts';
 import { transactionStoryStrings } from '#protocols/shared/transactions/strings/en-story.ts';
 import { shardedOutlook } from './outlook.ts';

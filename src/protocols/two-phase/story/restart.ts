@@ -7,7 +7,7 @@ import { ruleOn } from '#protocols/two-phase/node/rules.ts';
 import { booleanSetting, presumedDecision } from '#protocols/two-phase/node/settings.ts';
 import type { TwoPhaseStoryStrings } from '#protocols/two-phase/strings/en-story.ts';
 import { heldBy } from '#protocols/shared/transactions/node/locks.ts';
-import { hasNote } from '#protocols/shared/kit/story/notes.ts';
+import { hasNote } from '#protocols/shared/kit/story/find-notes.ts';
 import type { RestartStrings } from '#protocols/shared/kit/strings/en-restart.ts';
 
 export function describeRestart(

@@ -1,7 +1,8 @@
 /** Completes histories that begin within an epoch. What precedes the earliest zxid becomes a snapshot that all servers share. */
 import type { Env, Plain } from '#model/protocol.ts';
 import type { Assumed, Disks, Expanded } from '#model/start.ts';
-import { isRecord, readTails } from '#protocols/shared/kit/text/disk.ts';
+import { isRecord } from '#protocols/shared/kit/text/disk.ts';
+import { readTails } from '#protocols/shared/kit/text/disk-contents.ts';
 import { MAX_REPLAYED } from '#protocols/zab/node/limits.ts';
 import { COUNTERS } from '#protocols/zab/node/zxid.ts';
 import { splitZxid } from '#protocols/zab/text/format.ts';

@@ -4,7 +4,7 @@ import type { Durable, Message, ServerState } from '#protocols/zab/node/state.ts
 import { lastLogged } from '#protocols/zab/node/history.ts';
 import { NO_ZXID, zxidText } from '#protocols/zab/node/zxid.ts';
 import type { ZabStoryStrings } from '#protocols/zab/strings/en-story.ts';
-import { hasNote } from '#protocols/shared/kit/story/notes.ts';
+import { hasNote } from '#protocols/shared/kit/story/find-notes.ts';
 import type { RestartStrings } from '#protocols/shared/kit/strings/en-restart.ts';
 
 export function describeRestart(

@@ -2,7 +2,7 @@
 import type { NodeId } from '#model/protocol.ts';
 import { contactsOf } from '#model/reach.ts';
 import type { Scene, RoundTable, Tally } from '#model/story/story.ts';
-import { notesOf } from '#protocols/shared/kit/story/notes.ts';
+import { notesOf } from '#protocols/shared/kit/story/find-notes.ts';
 import type { NoteParams } from '#protocols/zab/node/notes.ts';
 import { isQuorum, quorumSize, votersOf } from '#protocols/zab/node/settings.ts';
 import type { Durable, Message, ServerState } from '#protocols/zab/node/state.ts';

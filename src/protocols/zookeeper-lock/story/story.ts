@@ -1,6 +1,7 @@
 /** How the runs of the ZooKeeper lock are narrated in rounds. */
 import type { NodeId } from '#model/protocol.ts';
-import { explained, explainedOnce, notesOf } from '#protocols/shared/kit/story/notes.ts';
+import { explained, explainedOnce } from '#protocols/shared/kit/story/notes.ts';
+import { notesOf } from '#protocols/shared/kit/story/find-notes.ts';
 import { step, stepOfOperation, type LockLines, type LockScene } from '#protocols/shared/locks/story/scene.ts';
 import { isIdle, sessionEndLines, sessionLoss } from '#protocols/shared/locks/story/session-lines.ts';
 import { lockRoundTable } from '#protocols/shared/locks/story/story.ts';

@@ -1,7 +1,7 @@
 /** Reminds the reader of a load test that it ran without some of their file's directives. */
 import { useStore } from 'zustand';
 import { configDraftOf } from '#app/site/files/config-draft.ts';
-import { useLocalContent } from '#ui/shared/copy/page-link.ts';
+import { useLocalContent } from '#ui/shared/copy/local-content.ts';
 import { useLab, useStrings } from '#ui/shared/use-lab.ts';
 import styles from './config.module.css';
 import { NoticeList } from './NoticeList.tsx';

@@ -1,6 +1,6 @@
 import { joinPhrases, withLabel } from '#base/prose.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
-import { variantSetup } from '#model/search-config.ts';
+import { variantSetup } from '#model/search-setups.ts';
 import { valueText } from '#ui/shared/format/value-text.ts';
 import { useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import { exploreStrings } from './strings/en.ts';

@@ -3,7 +3,7 @@ import { useLayoutEffect } from 'react';
 import { useStore } from 'zustand';
 import { historyOf, restoreHistory, showHistory } from '#app/tool-pages/histories/history-store.ts';
 import { HISTORY_SAMPLES } from '#app/tool-pages/histories/samples.ts';
-import { useLocalContent } from '#ui/shared/copy/page-link.ts';
+import { useLocalContent } from '#ui/shared/copy/local-content.ts';
 import { TextEntry } from '#ui/shared/page/TextEntry.tsx';
 import { ViewFrame, type PageProps } from '#ui/shared/page/ViewFrame.tsx';
 import { useLab, useStrings } from '#ui/shared/use-lab.ts';

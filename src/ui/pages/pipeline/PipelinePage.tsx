@@ -17,7 +17,7 @@ import {
   type Refusal,
 } from '#app/tool-pages/pipeline/pipeline-store.ts';
 import { PIPELINE_LIMITS } from '#chunking/pipeline.ts';
-import { useLocalContent } from '#ui/shared/copy/page-link.ts';
+import { useLocalContent } from '#ui/shared/copy/local-content.ts';
 import content from '#ui/shared/page/content.module.css';
 import { ViewFrame, type PageProps } from '#ui/shared/page/ViewFrame.tsx';
 import page from '#ui/shared/page/page.module.css';

@@ -5,7 +5,7 @@ import { useStore } from 'zustand';
 import { TRACE_SAMPLES } from '#app/tool-pages/traces/samples.ts';
 import { closeTrace, readAgain, restoreTrace, showTrace, traceOf } from '#app/tool-pages/traces/trace-store.ts';
 import { traceStrings } from '#app/tool-pages/traces/strings/en.ts';
-import { useLocalContent } from '#ui/shared/copy/page-link.ts';
+import { useLocalContent } from '#ui/shared/copy/local-content.ts';
 import { openFolder } from '#ui/shared/file-chooser.ts';
 import { TextEntry } from '#ui/shared/page/TextEntry.tsx';
 import { ViewFrame, type PageProps } from '#ui/shared/page/ViewFrame.tsx';

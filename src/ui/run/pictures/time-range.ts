@@ -4,7 +4,7 @@ import { viewOf } from '#app/plugins/plugin-view.ts';
 import type { Viewport } from '#app/screen/timeline.ts';
 import type { LabState } from '#app/state.ts';
 import type { Millis } from '#model/protocol.ts';
-import { spanOf } from '#ui/shared/drawing/viewport.ts';
+import { spanOf } from '#ui/shared/drawing/follow-time.ts';
 
 export interface TimeRange {
   readonly from: Millis;

@@ -1,7 +1,7 @@
 /** Small marks that the stage and the small pictures of clusters share, each centred on its point. */
 import styles from './stage.module.css';
 
-interface At {
+export interface At {
   readonly x?: number;
   readonly y?: number;
   readonly size: number;
@@ -18,13 +18,6 @@ export function Crown({ x = 0, y = 0, size }: At) {
   );
 }
 
-/** A sheet of paper with a folded corner, within the circle of a server. */
-export function Sheet({ radius }: { readonly radius: number }) {
-  const [x, y, fold] = [radius * 0.85, radius * 0.9, radius * 0.35];
-  const d = `M${-x} ${-y}H${x - fold}L${x} ${fold - y}V${y}H${-x}ZM${x - fold} ${-y}V${fold - y}H${x}`;
-  return <path className={styles.store} d={d} />;
-}
-
 /** The usual symbol of a database, within the circle of a server. */
 export function Cylinder({ radius }: { readonly radius: number }) {
   const [x, y] = [radius * 0.85, radius * 0.55];
@@ -34,17 +27,6 @@ export function Cylinder({ radius }: { readonly radius: number }) {
       className={styles.store}
       d={`M${-x} ${-y}${arc} 1 ${x} ${-y}V${y}${arc} 1 ${-x} ${y}ZM${x} ${-y}${arc} 1 ${-x} ${-y}`}
     />
-  );
-}
-
-/** The padlock is open if its holder is in doubt. */
-export function Padlock({ x = 0, y = 0, size, closed }: At & { readonly closed: boolean }) {
-  return (
-    <g className={styles.badge} transform={`translate(${x} ${y}) scale(${size / 9})`}>
-      <circle r={9} />
-      <path className={styles.padlock} d={`M-2.5 -1v-2a2.5 2.5 0 0 1 5 0${closed ? 'v2' : ''}`} />
-      <rect x={-4.5} y={-1} width={9} height={6.5} rx={1} />
-    </g>
   );
 }
 

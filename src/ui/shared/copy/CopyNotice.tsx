@@ -10,7 +10,7 @@ import { useLab, useStrings } from '#ui/shared/use-lab.ts';
 import styles from './copy.module.css';
 import { warningsAbout } from './link-warnings.ts';
 import { LinkWarnings } from './LinkWarnings.tsx';
-import { localContentOf } from './page-link.ts';
+import { localContentOf } from './local-content.ts';
 import { RemarksButton, RemarksInLink, UncheckedRemarks } from './RemarksInLink.tsx';
 import { SaveWebPage } from './SaveWebPage.tsx';
 import { copyStrings } from './strings/en.ts';

@@ -2,7 +2,8 @@ import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Viewport } from '#app/screen/timeline.ts';
 import { mergeNeighbours, laneAt, laneUnder, layoutOf, rowsFor, alongAndAcross } from './layout.ts';
-import { clamped, fitted, following, panned, pixelAt, SCALE, timeAt, zoomed } from './viewport.ts';
+import { clamped, fitted, panned, pixelAt, SCALE, timeAt, zoomed } from './viewport.ts';
+import { following } from './follow-time.ts';
 
 const viewports = fc.record({
   start: fc.double({ min: -5, max: 50_000, noNaN: true }),

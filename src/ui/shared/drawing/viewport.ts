@@ -8,10 +8,7 @@ import type { Millis } from '#model/protocol.ts';
 export const SCALE = { least: 0.0001, first: FIRST_SCALE, most: 60 } as const;
 
 /** The padding before time zero, in pixels. */
-const LEAD_PX = 14;
-/** The viewport scrolls when the followed time passes this fraction of its length. */
-const AHEAD = 0.86;
-const BEHIND = 0.12;
+export const LEAD_PX = 14;
 
 export function timeAt(viewport: Viewport, pixel: number): Millis {
   return viewport.start + pixel / viewport.scale;
@@ -19,10 +16,6 @@ export function timeAt(viewport: Viewport, pixel: number): Millis {
 
 export function pixelAt(viewport: Viewport, time: Millis): number {
   return (time - viewport.start) * viewport.scale;
-}
-
-export function spanOf({ extent, scale }: Viewport): Millis {
-  return extent / scale;
 }
 
 /** Keeps the viewport between the start of the run (less a small padding) and its end. */
@@ -51,21 +44,4 @@ export function fitted(viewport: Viewport, from: Millis, to: Millis): Viewport {
     Math.min(SCALE.first * 4, Math.max(1, viewport.extent - air) / Math.max(1, to - from)),
   );
   return { ...viewport, scale, start: from - LEAD_PX / scale };
-}
-
-/**
- * Keeps `time` in view. With `smooth`, the viewport scrolls continuously. Otherwise it jumps by pages, for reduced
- * motion.
- */
-export function following(viewport: Viewport, time: Millis, smooth: boolean): Viewport {
-  const span = spanOf(viewport);
-  const share = (time - viewport.start) / span;
-  const place = (at: number): Viewport => ({
-    ...viewport,
-    start: Math.max(-LEAD_PX / viewport.scale, time - at * span),
-  });
-  if (share > 1.5 || share < -0.5) return place(0.6);
-  if (share > (smooth ? AHEAD : 0.97)) return place(smooth ? AHEAD : BEHIND);
-  if (share < 0 || (share < BEHIND && viewport.start > 0 && smooth)) return place(BEHIND);
-  return viewport;
 }

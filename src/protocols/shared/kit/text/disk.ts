@@ -9,8 +9,8 @@ export function isRecord(value: Plain): value is Fields {
 }
 
 /** Creates an error from the protocol's messages about invalid disks. */
-type ErrorMaker<W> = (say: (strings: W) => string) => TextError;
-interface Strings {
+export type ErrorMaker<W> = (say: (strings: W) => string) => TextError;
+export interface Strings {
   notADisk(value: string): string;
   noDiskField(field: string): string;
 }
@@ -38,36 +38,12 @@ export function serversOn(
   return named;
 }
 
-/** Reads the key-value pairs from a disk like `{ store: { x: '5', y: 7 } }`. */
-export function storeOn(
-  disk: Plain,
-  inputError: ErrorMaker<Strings & { notAStore(value: string): string }>,
-  otherFields: readonly string[] = [],
-) {
-  const { store = {} } = fieldsOf(disk, ['store', ...otherFields], inputError);
-  const isText = (value: Plain) => typeof value === 'string' || typeof value === 'number';
-  if (!isRecord(store) || !Object.values(store).every(isText))
-    throw inputError((strings) => strings.notAStore(JSON.stringify(store)));
-  return Object.entries(store).map(([key, value]) => [key, String(value)] as const);
-}
-
 /** Parses every server's initial disk. `given` has the fields as the scenario wrote them. */
 export function readDisks<D>(disks: Fields, env: Env, format: (disk: Plain, env: Env) => D) {
   return env.servers.map((id) => {
     const given = (disks[id] ?? {}) as Fields;
     return { ...format(given, { ...env, self: id }), id, given };
   });
-}
-
-/** Every server's unchecked fields and log. Returns null if a disk is malformed or already has a snapshot. */
-export function readTails(disks: Fields, { servers }: Env) {
-  const tails: { readonly id: NodeId; readonly given: Fields; readonly log: readonly Plain[] }[] = [];
-  for (const id of servers) {
-    const given = disks[id] ?? {};
-    if (!isRecord(given) || 'snapshot' in given || !Array.isArray(given['log'] ?? [])) return null;
-    tails.push({ id, given, log: (given['log'] ?? []) as readonly Plain[] });
-  }
-  return tails;
 }
 
 /** Reads an entry as figures and exams label it: `x = 3` and `x←3` are puts, and one word is written to x. */

@@ -1,7 +1,8 @@
 /** The lines about load generators and work queues. Of the requests that are not followed, only first failures are told. */
 import type { Line, Scene, RoundTable } from '#model/story/story.ts';
 import { reaches } from '#model/reach.ts';
-import { everyTime, notesOf, titled } from '#protocols/shared/kit/story/notes.ts';
+import { everyTime, titled } from '#protocols/shared/kit/story/notes.ts';
+import { notesOf } from '#protocols/shared/kit/story/find-notes.ts';
 import type { GeneratorNoteParams } from '#protocols/shared/load/node/generator-state.ts';
 import type { WorkNoteParams } from '#protocols/shared/load/node/work-state.ts';
 import type { Drop, LoadStoryStrings } from '#protocols/shared/load/strings/en-story.ts';

@@ -4,7 +4,7 @@ import type { EndOfRun } from '#model/story/conclusion.ts';
 import type { RequestOutcome } from '#model/load/load.ts';
 import type { Millis, OpId } from '#model/protocol.ts';
 import type { World } from '#model/world.ts';
-import { notesIn } from '#protocols/shared/kit/story/notes.ts';
+import { notesIn } from '#protocols/shared/kit/story/find-notes.ts';
 import { claims } from '#protocols/shared/kit/verify/properties.ts';
 import type { GeneratorNoteParams, GeneratorState, OpenRequest } from '#protocols/shared/load/node/generator-state.ts';
 

@@ -6,7 +6,7 @@ import type { Outage } from '#model/load/outage.ts';
 import type { NodeId, OpId } from '#model/protocol.ts';
 import type { Moment } from '#model/world.ts';
 import { nameAction } from '#protocols/shared/kit/story/latest-action.ts';
-import { hasNote, notesIn } from '#protocols/shared/kit/story/notes.ts';
+import { hasNote, notesIn } from '#protocols/shared/kit/story/find-notes.ts';
 import { LONG_QUEUE, tellOutage, textOf } from '#protocols/shared/load/headline/troubles.ts';
 import type { GeneratorState } from '#protocols/shared/load/node/generator-state.ts';
 import { loadConclusionStrings } from '#protocols/shared/load/strings/en-conclusion.ts';

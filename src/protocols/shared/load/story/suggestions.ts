@@ -5,7 +5,7 @@ import type { NodeId } from '#model/protocol.ts';
 import { runningAmong } from '#model/reach.ts';
 import { identify, type Identified } from '#model/wording.ts';
 import type { Moment } from '#model/world.ts';
-import { hasNote } from '#protocols/shared/kit/story/notes.ts';
+import { hasNote } from '#protocols/shared/kit/story/find-notes.ts';
 import { askAfter, untestedChange } from '#protocols/shared/kit/story/untested.ts';
 import { questionStrings } from '#protocols/shared/kit/strings/en-questions.ts';
 import type { GeneratorState } from '#protocols/shared/load/node/generator-state.ts';

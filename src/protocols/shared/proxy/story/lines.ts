@@ -1,7 +1,8 @@
 /** The lines about a load balancer: its choices for followed requests, and the changes in its servers' health. */
 import type { OpId } from '#model/protocol.ts';
 import type { Scene, RoundTable } from '#model/story/story.ts';
-import { everyTime, notesOf, titled } from '#protocols/shared/kit/story/notes.ts';
+import { everyTime, titled } from '#protocols/shared/kit/story/notes.ts';
+import { notesOf } from '#protocols/shared/kit/story/find-notes.ts';
 import { followed, ifFollowed } from '#protocols/shared/load/story/followed.ts';
 import type { ProxyNoteParams } from '#protocols/shared/proxy/node/notes.ts';
 import type { ProxyStoryStrings } from '#protocols/shared/proxy/strings/en-story.ts';

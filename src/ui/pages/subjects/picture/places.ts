@@ -2,7 +2,8 @@
 import type { NodeId } from '#model/protocol.ts';
 import type { SystemView } from '#model/system-view.ts';
 import { linkId } from '#model/world.ts';
-import { laneBetween, type Lane, type Place } from '#ui/run/stage/geometry/lane.ts';
+import type { Lane, Place } from '#ui/run/stage/geometry/lane.ts';
+import { laneBetween } from '#ui/run/stage/geometry/lane-between.ts';
 
 /** The size of the picture in SVG units. */
 export const SIZE = { width: 420, height: 210 } as const;

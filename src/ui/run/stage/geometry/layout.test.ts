@@ -1,6 +1,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { along, border, laneBetween } from './lane.ts';
+import { along, border } from './lane.ts';
+import { laneBetween } from './lane-between.ts';
 import { roomOf } from './layout.ts';
 import { layoutWhole } from '#ui/run/stage/ground/ground-layout.ts';
 import { distance, pointOn, routeOf } from './route.ts';

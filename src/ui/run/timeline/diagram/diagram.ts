@@ -26,7 +26,8 @@ import type { Scene } from './scene.ts';
 import { sceneOf } from './scene-of.ts';
 import { extendTracks, tracksOf, type Tracks } from '#app/play/tracks/tracks.ts';
 import { serversOf } from '#model/servers.ts';
-import { clamped, following, panned, SCALE, timeAt, zoomed } from '#ui/shared/drawing/viewport.ts';
+import { clamped, panned, SCALE, timeAt, zoomed } from '#ui/shared/drawing/viewport.ts';
+import { following } from '#ui/shared/drawing/follow-time.ts';
 import type { TimelineStrings } from '#ui/run/timeline/strings/en.ts';
 import { alongOf } from '#ui/shared/drawing/sheet.ts';
 

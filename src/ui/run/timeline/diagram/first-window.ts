@@ -2,7 +2,8 @@ import type { Tracks } from '#app/play/tracks/tracks.ts';
 import type { Viewport } from '#app/screen/timeline.ts';
 import { countWhile } from '#base/binary-search.ts';
 import type { Millis } from '#model/protocol.ts';
-import { fitted, spanOf } from '#ui/shared/drawing/viewport.ts';
+import { fitted } from '#ui/shared/drawing/viewport.ts';
+import { spanOf } from '#ui/shared/drawing/follow-time.ts';
 
 /** An exchange that has only just begun gets room for this many message delays. */
 const FEWEST_DELAYS = 8;
