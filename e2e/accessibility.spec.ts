@@ -90,6 +90,7 @@ const DIALOGS: readonly (readonly [name: string, open: (lab: Lab) => Promise<voi
   ['help', (lab) => lab.command('Help and shortcuts')],
   ['palette', (lab) => lab.press('Control+k')],
   ['clock', fromMenu((lab) => lab.node('n1'), /^Set the clock/)],
+  ['disk', fromMenu((lab) => lab.node('n1'), /^Slow down its disk/)],
   ['delay', fromMenu((lab) => lab.message('').first(), /^Deliver later/)],
   [
     'branches',

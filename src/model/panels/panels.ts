@@ -89,6 +89,8 @@ export interface LogRow {
   readonly cells: readonly LogCell[];
   /** The entries that messages in flight are carrying to this node. */
   readonly incoming: readonly Pick<LogCell, 'index' | 'epoch'>[];
+  /** The entries after `cells` that have arrived, but wait in their message for a slow disk. */
+  readonly syncing?: readonly LogCell[];
   /** Each follower's match index (●) and next index (▲), shown on the leader's row. */
   readonly marks: readonly { readonly kind: 'match' | 'next'; readonly index: number; readonly of: NodeId }[];
 }

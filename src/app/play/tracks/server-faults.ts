@@ -1,20 +1,21 @@
-/** The times at which a server was down or paused, or its clock ran at another rate. */
+/** The times at which a server was down or paused, its disk was slow or stuck, or its clock ran at another rate. */
 import type { Millis, NodeId } from '#model/protocol.ts';
 import type { NodeRecord } from '#model/world.ts';
 import type { Spans } from './spans.ts';
 
 export interface ServerFault {
   readonly node: NodeId;
-  readonly kind: 'down' | 'paused' | 'clock';
+  readonly kind: 'down' | 'paused' | 'slowDisk' | 'stuckDisk' | 'clock';
   readonly at: Millis;
   readonly index: number;
   end: Millis | null;
 }
 
 /** Returns null if the server is healthy or has not started yet. */
-export function serverFaultOf({ status, boots, clock }: NodeRecord): ServerFault['kind'] | null {
+export function serverFaultOf({ status, boots, disk, clock }: NodeRecord): ServerFault['kind'] | null {
   if (status === 'down') return boots === 0 ? null : 'down';
   if (status === 'paused') return 'paused';
+  if (disk !== undefined) return disk.latency === 'stuck' ? 'stuckDisk' : 'slowDisk';
   return clock.rate === 1 ? null : 'clock';
 }
 

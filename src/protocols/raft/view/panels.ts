@@ -4,6 +4,7 @@ import type { LogCell, LogPanel, LogRow, Panel, TablePanel, Tone } from '#model/
 import { ruleOn } from '#protocols/raft/node/rules.ts';
 import { keyValueLabel, type KeyValueCommand } from '#protocols/shared/client/node/key-value.ts';
 import type { NodeId } from '#model/protocol.ts';
+import { isBlockedByDisk } from '#model/slow-disk.ts';
 import type { Moment } from '#model/world.ts';
 import { markLostCommits } from '#protocols/shared/kit/view/lost-commits.ts';
 import type { CommandTexts } from '#protocols/shared/kit/view/group.ts';
@@ -12,7 +13,7 @@ import { committedAt, type RaftObserved } from '#protocols/raft/verify/observer.
 import type { RaftMoment, RaftRecord, RaftWorld } from '#protocols/raft/verify/records.ts';
 import { diskOf, latestOf, memoryOf, topLeader, writtenOf } from '#protocols/raft/verify/records.ts';
 import { isVoter, quorumIndex } from '#protocols/raft/node/configuration.ts';
-import { entryAt, entryText, lastIndex, lastTerm, termAt } from '#protocols/raft/node/log.ts';
+import { appended, entryAt, entryText, firstConflict, lastIndex, lastTerm, termAt } from '#protocols/raft/node/log.ts';
 import type { NoteParams } from '#protocols/raft/node/notes.ts';
 import type { Entry, ServerState } from '#protocols/raft/node/state.ts';
 import type { ViewStrings } from '#protocols/raft/strings/en-view.ts';
@@ -174,14 +175,17 @@ function rowOf(
     cells: log.entries.map((entry) => {
       const decided = committedAt(observed, entry.index)?.term === entry.term;
       return {
-        index: entry.index,
-        epoch: entry.term,
-        label: labelOf(entry, strings, commands?.label),
-        text: strings.cells.cell(entry.index, entry.term, isPlaceholder(entry) ? '' : entryText(entry, commands?.text)),
+        ...describeEntry(entry, strings, commands),
         state: cellState(entry, record, observed),
         subject: `${entry.index}@${entry.term}`,
         decision: decided ? decisionName(entry.index, entry.term) : undefined,
       };
+    }),
+    ...(isBlockedByDisk(record) && {
+      syncing: entriesWaitingAt(world, node, state!).map((entry) => ({
+        ...describeEntry(entry, strings, commands),
+        state: 'unsynced' as const,
+      })),
     }),
     incoming: packetsTo(world, node)
       .flatMap(({ message }) => (message.type === 'AppendEntries' ? message.entries : []))
@@ -191,6 +195,32 @@ function rowOf(
       { kind: 'next' as const, index: nextIndex, of },
     ]),
   };
+}
+
+function describeEntry(entry: Entry, strings: ViewStrings, commands?: CommandTexts): Omit<LogCell, 'state'> {
+  return {
+    index: entry.index,
+    epoch: entry.term,
+    label: labelOf(entry, strings, commands?.label),
+    text: strings.cells.cell(entry.index, entry.term, isPlaceholder(entry) ? '' : entryText(entry, commands?.text)),
+  };
+}
+
+/** The entries that the messages which wait at a follower will add to the end of its log. */
+function entriesWaitingAt(world: RaftWorld, node: NodeId, state: ServerState): readonly Entry[] {
+  let { log, currentTerm } = state;
+  for (const { message, due, held } of packetsTo(world, node)) {
+    if (message.type !== 'AppendEntries' || due > world.now || held || message.term < currentTerm) continue;
+    currentTerm = message.term;
+    if (termAt(log, message.prevLogIndex) !== message.prevLogTerm || firstConflict(log, message.entries) !== null)
+      continue;
+    const end = lastIndex(log);
+    log = appended(
+      log,
+      message.entries.filter(({ index }) => index > end),
+    );
+  }
+  return log.entries.slice(state.log.entries.length);
 }
 
 /** Names a decision by index and term, because with a rule off an index can be decided twice. */

@@ -11,6 +11,7 @@ import {
   Eye,
   Gauge,
   Hand,
+  HardDrive,
   Link,
   Lock,
   LockOpen,
@@ -75,6 +76,8 @@ const COMMON: readonly (readonly [FaultId, ComponentType<{ readonly size: number
   ['rejoin', Link, false],
   ['slowDown', Gauge, true],
   ['restoreSpeed', Gauge, false],
+  ['slowDisk', HardDrive, true],
+  ['restoreDisk', HardDrive, false],
   ['pause', Pause, true],
   ['resume', Play, false],
   ['fire', Timer, false],
@@ -107,8 +110,14 @@ export function FaultButtons({ target, children }: { readonly target: FaultTarge
   // The protocol's own requests take the place of the request dialog.
   const hasActions = faults.some(({ does }) => 'action' in does);
   const isDown = faults.some(({ id }) => id === 'restart');
-  const common = COMMON.filter(([id]) => (id === 'request' ? !hasActions : id !== 'replace' || isDown)).flatMap(
-    ([id, Icon, isFault]) => faults.filter((fault) => fault.id === id).map((fault) => ({ fault, Icon, isFault })),
+  const hasSlowDisk = faults.some(({ id }) => id === 'restoreDisk');
+  const isInMenu: { readonly [id in FaultId]?: boolean } = {
+    request: hasActions,
+    replace: !isDown,
+    slowDisk: isDown || hasSlowDisk,
+  };
+  const common = COMMON.filter(([id]) => !isInMenu[id]).flatMap(([id, Icon, isFault]) =>
+    faults.filter((fault) => fault.id === id).map((fault) => ({ fault, Icon, isFault })),
   );
   const others = faults.filter((fault) => !common.some((one) => one.fault === fault));
   const act = (fault: Fault): void => {

@@ -7,6 +7,7 @@ import { refusalOf } from '#app/state.ts';
 import { cutToColumns } from '#base/display-width.ts';
 import type { ChoiceOf } from '#model/choice.ts';
 import { serversOf } from '#model/servers.ts';
+import { isTimerBlocked } from '#model/slow-disk.ts';
 import { explainRefusal } from '#model/strings/strings.ts';
 import type { Packet } from '#model/world.ts';
 import { useNow, type Now } from '#ui/run/now.ts';
@@ -38,7 +39,9 @@ export function MessageList({ children }: { readonly children: ReactNode }) {
   const isManual = ({ seq }: Packet): boolean =>
     now.branch.moments[seq]!.choice?.type === 'fire' && isManualStep(now.branch, seq);
   const { listed, folded } = foldHeartbeats(flights, useView(), isManual);
-  const syncs = isPlaying ? [] : pendingSyncsIn(now.branch.plugin, now.world);
+  const syncs = (isPlaying ? [] : pendingSyncsIn(now.branch.plugin, now.world)).filter(
+    ({ node, timer }) => !isTimerBlocked(now.world.nodes[node]!, timer),
+  );
   const lost = flights.filter((flight) => flight.lost !== null).length;
   const note = isPlaying ? strings.playing : flights.length === 0 ? strings.empty : null;
   const Chevron = isFolded ? ChevronRight : ChevronDown;

@@ -12,7 +12,8 @@ export function serverName(
   look: NodeView,
 ): readonly string[] {
   const role = record.status === 'down' ? null : look.role;
-  return [id, role, stateName(strings, record), epochName(protocolStrings, look)].filter((part) => part !== null);
+  const states = [stateName(strings, record), diskName(strings, record)];
+  return [id, role, ...states, epochName(protocolStrings, look)].filter((part) => part !== null);
 }
 
 /** Returns a text such as 'term 3', or null if the node or message has no epoch. */
@@ -23,6 +24,13 @@ export function epochName(protocolStrings: ProtocolStrings, { epoch }: Pick<Node
 /** Returns null if the node is up. */
 export function stateName({ state }: StageStrings, record: NodeRecord): string | null {
   return record.status === 'up' ? null : hasNotStarted(record) ? state.unborn : state[record.status];
+}
+
+/** Returns null if the disk is healthy. */
+export function diskName({ disk: strings }: StageStrings, { disk }: NodeRecord): string | null {
+  if (disk === undefined) return null;
+  if (disk.sync !== undefined) return strings.waiting;
+  return disk.latency === 'stuck' ? strings.stuck : strings.slow(disk.latency);
 }
 
 /** Returns true for a node that is still waiting for its automatic first start. */

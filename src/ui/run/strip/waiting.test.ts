@@ -60,6 +60,15 @@ describe('waitingReason', () => {
     expect(why(delivered, moment(1, nodes('paused')))).toBe('n1 is paused');
     expect(why(delivered, moment(1))).toBe('n1 has not replied yet');
   });
+  test('reports a server that waits for its disk, before or after it has taken the request', () => {
+    const nodes = {
+      n1: { ...record(), disk: { latency: 50, sync: { began: 0, waiting: 'server' } } },
+      c1: record(),
+    } as const;
+    expect(why(delivered, moment(1, { nodes }))).toBe('n1 is waiting for its disk');
+    expect(why(moment(10, { nodes, packets: [packet('n1')] }))).toBe('n1 is waiting for its disk');
+    expect(why(moment(9, { nodes, packets: [packet('n1')] }))).toBe('on its way to n1');
+  });
   test('reports a reply that does not end the operation, as when waiting for a lock', () => {
     const answer = moment(1, {}, { node: 'c1', packet: packet('c1', { from: 'n1' }) });
     expect(why(delivered, moment(1, { packets: [answer.packet!] }))).toBe('a reply from n1 is in flight');

@@ -3,6 +3,7 @@
  * can reach. It looks only at messages, so it works for every protocol.
  */
 import type { NodeId } from '#model/protocol.ts';
+import { isBlockedByDisk } from '#model/slow-disk.ts';
 import { linkId, type Moment, type Packet, type World } from '#model/world.ts';
 import type { WaitingStrings } from './strings/en.ts';
 
@@ -22,10 +23,11 @@ export function waitingReason(
   if (world.nodes[client]?.status === 'paused') return strings.paused(client);
   if (world.nodes[client]?.status !== 'up') return strings.clientDown;
   const flying = world.packets.findLast((packet) => packet.from === client && packet.seq >= since);
-  if (flying !== undefined)
-    return flying.held || world.links[linkId(client, flying.to)]?.held === true
-      ? strings.held(flying.to)
-      : strings.onItsWay(flying.to);
+  if (flying !== undefined) {
+    if (flying.held || world.links[linkId(client, flying.to)]?.held === true) return strings.held(flying.to);
+    const isQueued = flying.due <= world.now && isBlockedByDisk(world.nodes[flying.to]);
+    return isQueued ? strings.waitsForDisk(flying.to) : strings.onItsWay(flying.to);
+  }
   const server = lastAsked(moments, cursor, client, Math.max(since, cursor - LOOK_BACK));
   if (server === null) return strings.unsent;
   const { to, lost, answered } = server;
@@ -36,6 +38,7 @@ export function waitingReason(
   const isAnswer = ({ from, to: receiver }: Packet) => from === to && receiver === client;
   if (world.packets.some(isAnswer)) return strings.answering(to);
   if (answered) return strings.answered(to);
+  if (isBlockedByDisk(world.nodes[to])) return strings.waitsForDisk(to);
   const reached = reachedBy(world, to, servers);
   return reached <= servers.length / 2 ? strings.alone(to, reached, servers.length) : strings.asked(to);
 }

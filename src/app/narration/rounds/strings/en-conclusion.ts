@@ -205,6 +205,8 @@ const en = {
   actions: {
     heal: 'heal',
     restoreNetwork: 'restore the network',
+    restoreDisks: (nodes: readonly NodeId[]) =>
+      `restore the ${plural(nodes.length, 'disk', 'disks')} of ${joinList(nodes)}`,
     restoreClocks: 'restore the clocks',
     deliver: (count: number) => `deliver the held ${plural(count, 'message', 'messages')}`,
     restart: (nodes: Nodes) => `restart ${nodeList(nodes)}`,

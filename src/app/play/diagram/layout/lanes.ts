@@ -6,6 +6,7 @@ import { isCut } from '#app/run/sides.ts';
 import { cachedPerObject } from '#base/maps.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { serversIn } from '#model/servers.ts';
+import { isBlockedByDisk } from '#model/slow-disk.ts';
 import type { Moment, NodeRecord } from '#model/world.ts';
 import { between, type Excerpt } from './excerpt.ts';
 import type { Message } from './messages.ts';
@@ -53,13 +54,27 @@ export function listLanes(excerpt: Excerpt, messages: readonly Message[]): reado
     .map(({ id, label, client, site, segments }) => {
       // The stage's word for a role can change without a new segment.
       const steps = narrated.filter((seq) => branch.moments[seq]!.node === id);
-      const events = new Set([start - 1, ...between(segments, start, end).map(({ seq }) => seq), ...steps]);
+      const events = new Set([
+        start - 1,
+        ...between(segments, start, end).map(({ seq }) => seq),
+        ...steps,
+        ...diskEventsOf(excerpt, id),
+      ]);
       const states = [...events]
         .sort((a, b) => a - b)
         .map((seq) => ({ seq, ...lookAt(excerpt, id, client, seq) }))
         .filter((state, index, all) => index === 0 || !looksAlike(state, all[index - 1]!));
       return { id, name: label, isClient: client, ...(site && { site }), states };
     });
+}
+
+/** The events at which a server begins or ceases to wait for its disk. Most of them are not narrated. */
+function diskEventsOf({ branch: { moments }, start, end }: Excerpt, id: NodeId): readonly number[] {
+  const events: number[] = [];
+  for (let seq = start; seq <= end; seq++)
+    if (isBlockedByDisk(moments[seq]!.world.nodes[id]) !== isBlockedByDisk(moments[seq - 1]!.world.nodes[id]))
+      events.push(seq);
+  return events;
 }
 
 function looksAlike(a: LaneLook, b: LaneLook): boolean {
@@ -73,6 +88,8 @@ function lookAt(excerpt: Excerpt, id: NodeId, isClient: boolean, seq: number): L
   const { status } = record;
   if (status !== 'up') return { shape: status, colour: 'var(--warn)', role: strings.statuses[status], epoch: '' };
   if (isClient) return PLAIN;
+  if (isBlockedByDisk(record))
+    return { shape: 'paused', colour: 'var(--warn)', role: strings.statuses.waitsForDisk, epoch: '' };
   const known = knownLooks(excerpt.tracks);
   const key = `${seq} ${id}`;
   if (!known.has(key)) known.set(key, lookOfServer(excerpt, record, id, seq));

@@ -3,7 +3,7 @@ import { defineStrings } from '#model/language.ts';
 
 const en = {
   titles: { folded: 'Folded', request: 'Request', response: 'Response' },
-  statuses: { down: 'down', paused: 'paused' },
+  statuses: { down: 'down', paused: 'paused', waitsForDisk: 'waiting for disk' },
   prospectiveLeader: 'prospective leader',
   outcomes: { commit: 'committed', abort: 'aborted' },
   decisions: {

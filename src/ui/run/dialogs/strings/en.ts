@@ -89,6 +89,15 @@ const en = {
     add: 'Add',
     replace: 'Replace',
   },
+  disk: {
+    title: (node: string) => `Disk of ${node}`,
+    siteTitle: (site: string) => `Disks in ${site}`,
+    text: 'Every sync to disk (fsync) takes longer. On a stuck disk, no sync finishes until you restore it.',
+    latency: 'Extra time per sync (ms)',
+    range: (most: number) => `Enter a whole number from 1 to ${most}.`,
+    slow: 'Slow down',
+    stuck: 'Make it stuck',
+  },
   delay: { title: (message: string) => `Delay ${message}`, by: 'By (ms)' },
   partition: {
     title: 'Partition the cluster',

@@ -37,7 +37,7 @@ function marksIn({ rows, fates, isCompact, hasFresh }: KeyProps): readonly KeyMa
     (fates.used.has('committed') || fates.used.has('applied')) && 'committed',
     rows.some((row) => row.cells.some(({ isLostCommit }) => isLostCommit)) && 'lostCommit',
     ...fates.marks.filter((mark) => fates.used.has(mark)),
-    newest.some(({ state }) => state === 'unsynced') && 'unsynced',
+    rows.some(({ cells, syncing = [] }) => syncing.length > 0 || cells.at(-1)?.state === 'unsynced') && 'unsynced',
     hasFresh && 'fresh',
   ];
   return marks.filter((mark) => mark !== false);

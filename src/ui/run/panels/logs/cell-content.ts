@@ -42,11 +42,18 @@ export interface CellContext {
 }
 
 export function describeCell(row: MarkedRow, column: IndexRange, context: CellContext): CellContent {
-  const pile = pileOf(row, column);
+  const own = pileOf(row, column);
+  const pile = own.entries.length + own.deleted.length > 0 ? own : withSyncing(own, row, column);
   const [entry, deleted] = [pile.entries[0], pile.deleted[0]];
   if (entry === undefined)
     return deleted === undefined ? describeEmpty(row, column, context) : describeDeleted(row, pile, column, context);
   return column.from < column.to ? describePile(row, pile, context) : describeEntry(row, entry, context);
+}
+
+/** Fills an empty pile with the entries that wait for a slow disk. */
+function withSyncing(pile: Pile, { syncing = [] }: MarkedRow, column: IndexRange): Pile {
+  const cells = syncing.filter(({ index }) => isWithin(index, column));
+  return { ...pile, entries: cells.map((cell) => ({ cell, state: cell.state, fate: undefined })) };
 }
 
 function describeEmpty({ node, incoming }: MarkedRow, { from, to }: IndexRange, context: CellContext): CellContent {

@@ -27,6 +27,7 @@ const en = {
   ],
   status: { down: 'crashed', stopped: 'stopped', paused: 'paused' },
   clock: (rate: number) => `clock speed ×${rate}`,
+  disk: { slow: (millis: number) => `disk ${millis} ms`, stuck: 'disk stuck', waiting: 'waiting for disk' },
   /** The last line of a client's box. */
   progress: {
     waiting: 'waiting',

@@ -39,6 +39,7 @@ export const en = {
     lost: (to: NodeId) => `its message to ${to} was lost`,
     down: (to: NodeId) => `${to} is down`,
     paused: (to: NodeId) => `${to} is paused`,
+    waitsForDisk: (to: NodeId) => `${to} is waiting for its disk`,
     alone: (to: NodeId, reached: number, of: number) => `${to} can reach ${reached} of ${of}`,
     asked: (to: NodeId) => `${to} has not replied yet`,
     answering: (to: NodeId) => `a reply from ${to} is in flight`,

@@ -17,19 +17,18 @@ import {
 import { paintNames } from './paint-names.ts';
 import type { Scene } from './scene.ts';
 
-const COLOURS = { down: 'var(--warn)', paused: 'var(--ink-faint)', clock: 'var(--warn)' } as const;
 /** Lanes that are closer than this have no room for a label above them. */
 const LABELLED_PITCH_PX = 26;
 const LABEL_SIZE_PX = 9.5;
 
-/** Shades a server's lane while it is down or paused, or while its clock runs at another rate. */
+/** Shades a server's lane while it is down or paused, or while its disk or its clock has a fault. */
 function paintServerFaults(scene: Scene): void {
   const { ctx, layout, palette, tracks, head, strings } = scene;
   tracks.troubles.visit(...windowOf(scene, 4), ({ node, kind, at, end }) => {
     const from = Math.max(alongOf(scene, at), layout.start);
     const to = Math.min(alongOf(scene, end ?? head), layout.start + layout.extent + 4);
     const top = laneAt(layout, tracks.laneOf.get(node)!) - layout.pitch / 2;
-    ctx.fillStyle = palette(COLOURS[kind]);
+    ctx.fillStyle = palette(kind === 'paused' ? 'var(--ink-faint)' : 'var(--warn)');
     ctx.globalAlpha = 0.12;
     ctx.fillRect(from, top, Math.max(1.5, to - from), layout.pitch);
     ctx.globalAlpha = 1;

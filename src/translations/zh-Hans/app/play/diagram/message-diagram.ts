@@ -4,7 +4,7 @@ import { list, quoteChinese, zh } from '#translations/zh-Hans/zh-text.ts';
 
 export const table = translate<typeof diagramStrings>('message-diagram', {
   titles: { folded: '已折叠', request: '请求', response: '响应' },
-  statuses: { down: '已宕机', paused: '已暂停' },
+  statuses: { down: '已宕机', paused: '已暂停', waitsForDisk: '等待磁盘' },
   prospectiveLeader: '准 Leader',
   outcomes: { commit: '已提交', abort: '已中止' },
   decisions: {

@@ -74,6 +74,15 @@ export const table = translate<typeof dialogStrings>('dialog', {
     add: '添加',
     replace: '替换',
   },
+  disk: {
+    title: (node) => zh`${node} 的磁盘`,
+    siteTitle: (site) => zh`${site} 的磁盘`,
+    text: '每次刷盘（fsync）都会花更长时间。如果磁盘卡住，在你恢复它之前，刷盘都无法完成。',
+    latency: '每次刷盘增加的时间（ms）',
+    range: (most) => zh`请输入 1 到 ${most} 之间的整数。`,
+    slow: '变慢',
+    stuck: '让它卡住',
+  },
   delay: { title: (message) => zh`延迟送达 ${message}`, by: '延迟（ms）' },
   partition: {
     title: '制造网络分区',

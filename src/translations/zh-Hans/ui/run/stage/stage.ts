@@ -22,6 +22,7 @@ export const table = translate<typeof stageStrings>('stage', {
   ],
   status: { down: '已崩溃', stopped: '已停机', paused: '已暂停' },
   clock: (rate) => zh`时钟速率 ×${rate}`,
+  disk: { slow: (millis) => zh`磁盘 ${millis} ms`, stuck: '磁盘卡住', waiting: '等待磁盘' },
   progress: { waiting: '等待中', held: '等待 Leader', due: '尚未发送', idle: '空闲', fail: '失败', unknown: '无响应' },
   timeLeft: (millis) => zh`${millis} ms 后超时`,
   queued: (count) => zh`+${count} 排队中`,

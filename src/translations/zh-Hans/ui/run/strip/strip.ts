@@ -37,6 +37,7 @@ export const table = translate<typeof stripStrings>('strip', {
     lost: (to) => zh`发给 ${to} 的消息已丢失`,
     down: (to) => zh`${to} 已宕机`,
     paused: (to) => zh`${to} 已暂停`,
+    waitsForDisk: (to) => zh`${to} 正在等待磁盘`,
     alone: (to, reached, of) => zh`${to} 只连得上 ${of} 个节点中的 ${reached} 个`,
     asked: (to) => zh`${to} 尚未回复`,
     answering: (to) => zh`${to} 的响应正在传输`,
