@@ -111,6 +111,8 @@ export interface LogCell {
    * is committed at this index.
    */
   readonly state: 'local' | 'unsynced' | 'committed' | 'applied' | 'doomed';
+  /** The server's slow disk does not have it yet, even if it is committed. */
+  readonly waitsForDisk?: true;
   /** It was committed, but the cluster has gone on without it. */
   readonly isLostCommit?: true;
   /** The label of the committed entry that it has overwritten on this server. */

@@ -66,7 +66,10 @@ describe('the steps of a stuck disk', { tags: 'slow' }, () => {
       '2000 Restore the disk of n3 (leader)',
     ]);
     const { lines } = await planOf(branchOf(lab));
-    expect(lines.filter((line) => line.includes('disk'))).toEqual(['700ms slow disk n3 stuck', '2s slow disk n3 off']);
+    expect(lines.filter((line) => line.includes('disk'))).toEqual([
+      '700ms slow disk n3 stuck',
+      '2000ms slow disk n3 off',
+    ]);
   });
 
   test('stay with the leader in a cluster of another size, and return to the first run', async () => {

@@ -174,8 +174,10 @@ function rowOf(
     snapshot: index === 0 ? null : { index, epoch, text, ...reach },
     cells: log.entries.map((entry) => {
       const decided = committedAt(observed, entry.index)?.term === entry.term;
+      const isLate = record.disk?.sync !== undefined && !isOnDisk(entry, record);
       return {
         ...describeEntry(entry, strings, commands),
+        ...(isLate && { waitsForDisk: true as const }),
         state: cellState(entry, record, observed),
         subject: `${entry.index}@${entry.term}`,
         decision: decided ? decisionName(entry.index, entry.term) : undefined,
@@ -185,6 +187,7 @@ function rowOf(
       syncing: entriesWaitingAt(world, node, state!).map((entry) => ({
         ...describeEntry(entry, strings, commands),
         state: 'unsynced' as const,
+        waitsForDisk: true as const,
       })),
     }),
     incoming: packetsTo(world, node)
@@ -229,14 +232,19 @@ export function decisionName(index: number, term: number): string {
 }
 
 /** A server that is down has no commit index, so the observer determines which of its entries are committed. */
-function cellState({ index, term }: Entry, record: RaftRecord, observed: RaftObserved): LogCell['state'] {
+function cellState(entry: Entry, record: RaftRecord, observed: RaftObserved): LogCell['state'] {
+  const { index, term } = entry;
   const state = memoryOf(record);
-  const forced = diskOf(record)?.log;
   const decided = committedAt(observed, index);
   if (decided !== null && decided.term !== term) return 'doomed';
   if (state !== null && index <= state.lastApplied) return 'applied';
   if (state === null ? decided !== null : index <= state.commitIndex) return 'committed';
-  return forced === undefined || termAt(forced, index) !== term ? 'unsynced' : 'local';
+  return isOnDisk(entry, record) ? 'local' : 'unsynced';
+}
+
+function isOnDisk({ index, term }: Entry, record: RaftRecord): boolean {
+  const log = diskOf(record)?.log;
+  return log !== undefined && termAt(log, index) === term;
 }
 
 /** Returns a label that fits in a cell, for example `x = 1`. */

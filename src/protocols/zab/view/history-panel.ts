@@ -38,7 +38,7 @@ export function historyPanel(
     id: 'history',
     title: strings.panels.history.title,
     rows: serversShown(world).map((server) => ({
-      ...rowOf(server, observed, positions, strings.log, labelOf),
+      ...rowOf(server, world.nodes[server.node]!.disk?.sync !== undefined, observed, positions, strings.log, labelOf),
       incoming: incomingOf(world, server.node, positions),
     })),
     quorum: leader === null ? null : quorumLine(leader, positions, strings),
@@ -89,6 +89,7 @@ export function withLostCommits(
 
 function rowOf(
   { node, state, disk, latest }: ZabServer,
+  isSyncing: boolean,
   observed: ZabObserved,
   positions: Positions,
   strings: ViewStrings['log'],
@@ -128,6 +129,7 @@ function rowOf(
         corner: zxidText(zxid),
         text: strings.cell(index, zxid, isPlaceholder(txn) ? '' : txnText(txn)),
         state: cellState(zxid, state, facts),
+        ...(isSyncing && !facts.isOnDisk && { waitsForDisk: true as const }),
         subject: zxidText(zxid),
         decision: isDecided ? String(zxid) : undefined,
       };

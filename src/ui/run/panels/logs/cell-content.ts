@@ -82,9 +82,11 @@ function describeEntry({ node, tone }: MarkedRow, entry: MarkedEntry, context: C
   const oldName = old && (old.label === '' || old.label === label ? (old.corner ?? nameEpoch(old.epoch)) : old.label);
   const former = cell.replaced ?? oldName;
   const was = former === undefined ? [] : [strings.was(former)];
-  const status = [states[state], ...(fate === 'safe' || fate === 'lost' ? [states[fate]] : []), ...was];
+  const lateCopy = cell.waitsForDisk && state !== 'unsynced' ? [states.unsynced] : [];
+  const status = [states[state], ...lateCopy, ...(fate === 'safe' || fate === 'lost' ? [states[fate]] : []), ...was];
   // During Play, this would flash at every write. A leader's counter on the stage already says it.
-  const unsynced = state === 'unsynced' && isAtRest && tone !== 'leading' ? strings.notOnDisk : undefined;
+  const isUnsynced = state === 'unsynced' && isAtRest && tone !== 'leading';
+  const unsynced = isUnsynced || cell.waitsForDisk ? strings.notOnDisk : undefined;
   const oldCorner = old && cornerOf(old, context);
   const shortTag = oldCorner ? [strings.was(oldCorner)].find(fits) : undefined;
   const tag = isCompact ? shortTag : (was[0] ?? unsynced);

@@ -55,6 +55,13 @@ describe('a message', () => {
     expect(flightsAt({ plugin, script: [], moments }, 1)[0]).toBe(flightsAt({ plugin, script: [], moments }, 0)[0]);
   });
 
+  it('queues in front of a server that waits for its disk', () => {
+    const { world, ...rest } = moment(130, [packet(), packet({ id: 'n1>n2#2' }), packet({ id: 'n1>n2#3', due: 140 })]);
+    const nodes = { n2: { status: 'up', disk: { latency: 'stuck', sync: { began: 120, waiting: 'server' } } } };
+    const moments = [{ ...rest, world: { ...world, nodes } as unknown as World }];
+    expect(flightsAt({ plugin, script: [], moments }, 0).map(({ stop }) => stop)).toEqual([0.9, 0.8, 1]);
+  });
+
   it('never moves backwards or leaves its lane', async () => {
     await fc.assert(
       fc.property(

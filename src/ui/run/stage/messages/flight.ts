@@ -7,7 +7,7 @@ import { pendingSyncsIn } from '#app/run/disk-syncs.ts';
 import { firstIndex } from '#base/binary-search.ts';
 import { cachedPerObject } from '#base/maps.ts';
 import type { Millis } from '#model/protocol.ts';
-import { isHalted } from '#model/slow-disk.ts';
+import { isBlockedByDisk, isHalted } from '#model/slow-disk.ts';
 import { isStopped, linkId, type Link, type Loss, type Packet, type World } from '#model/world.ts';
 
 export interface Flight {
@@ -86,8 +86,11 @@ function inFlight(branch: Lived, cursor: number): readonly Flight[] {
         };
       if (isStopped(world, packet))
         return { packet, stop: Math.max(FIRST, CUT - QUEUE * place(id)), held: false, lost: null };
-      const waits = packet.due <= world.now && isHalted(world.nodes[packet.to]);
-      return waits ? { packet, stop: Math.max(FIRST, 1 - QUEUE * place(id)), held: false, lost: null } : free(packet);
+      const receiver = world.nodes[packet.to];
+      if (packet.due > world.now || !isHalted(receiver)) return free(packet);
+      // A message that waits for a disk stops short of its server, which brings its label there too.
+      const ahead = place(id) + Number(isBlockedByDisk(receiver));
+      return { packet, stop: Math.max(FIRST, 1 - QUEUE * ahead), held: false, lost: null };
     });
 }
 
