@@ -39,11 +39,11 @@ describe('a site', () => {
     'of %s crashes without its client, and restarts',
     async (name) => {
       const lab = await open(await plugins.find((source) => source.name === name)!.load());
-      expect(offered(lab, 'Frankfurt')).toEqual(['crash', 'isolate']);
+      expect(offered(lab, 'Frankfurt')).toEqual(['crash', 'isolate', 'slowDisk']);
       await press(lab, 'crash', 'Frankfurt');
       expect(down(lab)).toEqual(['fra-1', 'fra-2']);
       expect(momentOf(lab.store.getState()).choice).toMatchObject({ type: 'crash', silent: true });
-      expect(offered(lab, 'Frankfurt')).toEqual(['restart', 'isolate']);
+      expect(offered(lab, 'Frankfurt')).toEqual(['restart', 'isolate', 'slowDisk']);
       await press(lab, 'restart', 'Frankfurt');
       expect(down(lab)).toEqual([]);
       const steps = lab.store.getState().branch.steps!.list.map(({ made }) => made.lines);
@@ -51,10 +51,29 @@ describe('a site', () => {
     },
   );
 
+  test('has the disks of its servers slowed down and restored, in one step each', async () => {
+    const lab = await open();
+    const slow = () => Object.keys(worldOf(lab).nodes).filter((id) => worldOf(lab).nodes[id]!.disk !== undefined);
+    expect(faultsOfSites(lab.store.getState(), ['Frankfurt']).at(-1)!.does).toEqual({
+      dialog: { type: 'disk', node: 'zone:Frankfurt' },
+    });
+    expect(await lab.choose(parse('slow disk zone:Frankfurt stuck'))).toBe(true);
+    expect(slow()).toEqual(['fra-1', 'fra-2']);
+    expect(offered(lab, 'Dublin')).not.toContain('restoreDisk');
+    await lab.choose(parse('slow disk fra-1 off'));
+    await press(lab, 'restoreDisk', 'Frankfurt');
+    expect(slow()).toEqual([]);
+    expect(lab.store.getState().branch.steps!.list.flatMap(({ made }) => made.lines)).toEqual([
+      'slow disk zone:Frankfurt stuck',
+      'slow disk fra-1 off',
+      'slow disk zone:Frankfurt off',
+    ]);
+  });
+
   test('with one server down offers both Crash and Restart', async () => {
     const lab = await open();
     await lab.choose(parse('crash dub-1'));
-    expect(offered(lab, 'Dublin')).toEqual(['crash', 'restart', 'isolate']);
+    expect(offered(lab, 'Dublin')).toEqual(['crash', 'restart', 'isolate', 'slowDisk']);
     await press(lab, 'crash', 'Dublin');
     expect(down(lab)).toEqual(['dub-1', 'dub-2']);
   });
@@ -64,7 +83,7 @@ describe('a site', () => {
     await press(lab, 'isolate', 'Frankfurt');
     expect(worldOf(lab).links['c1>dub-1']?.cut).toBe(true);
     expect(worldOf(lab).links['c1>fra-1']).toBeUndefined();
-    expect(offered(lab, 'Frankfurt')).toEqual(['crash', 'rejoin']);
+    expect(offered(lab, 'Frankfurt')).toEqual(['crash', 'rejoin', 'slowDisk']);
     await press(lab, 'isolate', 'Virginia');
     await press(lab, 'rejoin', 'Frankfurt');
     expect(linkOf(lab, 'Frankfurt', 'Dublin').hasFault).toBe(false);
