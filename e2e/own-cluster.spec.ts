@@ -18,7 +18,7 @@ test('three regions take three clicks, and a step on a site follows it into a ne
   await dialog
     .getByRole('textbox', { name: /^Sites/ })
     .fill('Frankfurt: fra-1 fra-2\nDublin: dub-1 dub-2 dub-3\nVirginia: iad-1');
-  await expect(dialog.getByRole('status')).toHaveText('No majority is left without Dublin.');
+  await expect(dialog.getByRole('status').getByRole('paragraph')).toHaveText('No majority is left without Dublin.');
   await dialog.getByRole('button', { name: 'Repeat 1 step on it' }).click();
   await expect(lab.node('dub-3')).toHaveAccessibleName(/down|crashed/);
 

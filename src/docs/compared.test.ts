@@ -50,8 +50,10 @@ const CLAIMS: { readonly [situation: string]: Claim } = {
     servers: { n3: { leaderId: 'n1', machine: { store: { x: '2' } } } },
   },
   'Write while a server that the client tries is down': { requests: ['put x 1: unknown'] },
+  'Write at a leader whose syncs take 200 ms': { requests: [FIRST_WRITE], servers: { n1: { currentTerm: 1 } } },
 
   // ZooKeeper
+  'A follower’s disk is stuck': { requests: [FIRST_WRITE], servers: { n1: { role: 'FOLLOWING', currentEpoch: 1 } } },
   'The server with the best vote reaches only a minority': {
     requests: [FIRST_WRITE],
     notes: { 'n3 elected': { leader: 'n3', round: 2 }, 'n3 epoch-established': { epoch: 2 } },

@@ -9,6 +9,11 @@ export function isBlockedByDisk(record: NodeRecord | undefined): boolean {
   return record?.disk?.sync?.waiting === 'server';
 }
 
+/** True if the server handles nothing until its disk is restored. */
+export function isStuckOnDisk(record: NodeRecord | undefined): boolean {
+  return isBlockedByDisk(record) && record!.disk!.latency === 'stuck';
+}
+
 /** True if messages for the node wait instead of arriving. */
 export function isHalted(record: NodeRecord | undefined): boolean {
   return record?.status === 'paused' || isBlockedByDisk(record);

@@ -58,8 +58,8 @@ export function* movesIn(world: World, scenario: Scenario, tactics: Tactics): Ge
   for (const team of teams.slice(0, 2)) yield { ...gently(team), isRushed: true };
 }
 
-/** Ends every network fault except cuts. */
-function repairsFor({ links, network, packets }: World, scenario: Scenario): readonly Choice[] {
+/** Restores slow disks, and ends every network fault except cuts. */
+function repairsFor({ links, network, nodes, packets }: World, scenario: Scenario): readonly Choice[] {
   const where = (test: (link: Link) => boolean): readonly string[] =>
     Object.keys(links).filter((id) => test(links[id]!));
   const choices: Choice[] = [
@@ -68,6 +68,8 @@ function repairsFor({ links, network, packets }: World, scenario: Scenario): rea
     { type: 'lossy', links: where(({ loss }) => loss !== null), loss: null },
     ...packets.filter(({ held }) => held).map(({ id }): Choice => ({ type: 'release', packet: id })),
   ];
+  for (const [node, { disk }] of Object.entries(nodes))
+    if (disk !== undefined) choices.push({ type: 'slowDisk', node, latency: null });
   if (network.loss > 0) choices.push({ type: 'loss', probability: 0 });
   if (network.latency[1] > scenario.network.latency[1])
     choices.push({ type: 'latency', latency: scenario.network.latency });

@@ -51,9 +51,10 @@ export function runOf(
   shape?: Shape,
 ): RandomTest {
   if (shape !== undefined) return shaped(plugin, randomTests, shape)(seed, off);
-  // Stories repeat what other scenarios cover, and sites have tests of their own. Leaving both out keeps every seed's run.
+  // Stories repeat what other scenarios cover, and sites have tests of their own. Leaving them out keeps every seed's run.
   const scenarios = plugin.scenarios.filter(
-    ({ breaksAssumption, isStory, scenario }) => !breaksAssumption && !isStory && scenario.sites === undefined,
+    ({ breaksAssumption, isStory, unvaried, scenario }) =>
+      !breaksAssumption && !isStory && !unvaried && scenario.sites === undefined,
   );
   if (off.length === 0 || scenarios.length === 0) return randomTests(seed, off);
   if (seed % 2 === 0) return randomTests(seed / 2, off);

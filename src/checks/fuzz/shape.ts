@@ -29,6 +29,7 @@ const KINDS = {
   clock: 'clock',
   fire: 'fire',
   reset: 'reset',
+  'slow-disk': 'slowDisk',
 } as const satisfies { readonly [kind: string]: Choice['type'] };
 
 export type FaultKind = keyof typeof KINDS;
@@ -180,6 +181,13 @@ function faultsOf(type: Choice['type'], draw: VariationDraft): readonly Fault[] 
         [
           { type, node, rate: 0.96 + rng.below(9) / 100 },
           { type, node, rate: 1 },
+        ],
+      ];
+    case 'slowDisk':
+      return [
+        [
+          { type, node, latency: rng.once(4) ? 'stuck' : 1 + rng.below(rng.pick([30, 500])) },
+          { type, node, latency: null },
         ],
       ];
     case 'reset':

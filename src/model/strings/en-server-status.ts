@@ -9,6 +9,7 @@ const en = {
   up: (nodes: Nodes) => `${does(sitesOrServers(nodes), 'is', 'are')} back.`,
   down: (nodes: Nodes) => `${does(sitesOrServers(nodes), 'is', 'are')} down.`,
   paused: (nodes: Nodes) => `${does(sitesOrServers(nodes), 'is', 'are')} paused.`,
+  waitsForDisk: (nodes: Nodes) => `${does(nodes, 'is waiting for its disk', 'are waiting for their disks')}.`,
   cutOff: (nodes: Nodes) => `${does(sitesOrServers(nodes), 'is', 'are')} cut off.`,
 };
 

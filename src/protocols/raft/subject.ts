@@ -8,7 +8,15 @@ export const subject: SubjectDescription = {
   picture: 'new-leader',
   groups: {
     basics: ['replication', 'snapshot'],
-    failures: ['figure-7', 'figure-8', 'different-members', 'forced-recovery', 'three-regions', 'two-data-centres'],
+    failures: [
+      'figure-7',
+      'figure-8',
+      'different-members',
+      'stuck-disk',
+      'forced-recovery',
+      'three-regions',
+      'two-data-centres',
+    ],
     advanced: [
       'read-index',
       'lease',

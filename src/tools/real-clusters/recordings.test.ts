@@ -43,7 +43,7 @@ describe.each(SYSTEMS)('$title', (system) => {
 
   test('exactly the experiments that disagreed have an explanation', () => {
     const disagreeing = recordings.filter((run) => !agrees(run)).map(({ experiment }) => experiment);
-    expect(new Set(system.differences.flatMap((row) => row.experiments))).toEqual(new Set(disagreeing));
+    expect(new Set(system.differences.flatMap((row) => row.experiments ?? []))).toEqual(new Set(disagreeing));
   });
 
   test.each(system.differences.filter(({ remedy }) => remedy))('$remedy removes its difference', (row) => {

@@ -1,6 +1,7 @@
 /** Runs a subject's random tests for a given processor time. Unlike `fuzz`, it continues after a failure. */
 import { DeepFuzzer } from '#checks/fuzz/deep/deep-fuzzer.ts';
 import { Fuzzer } from '#checks/fuzz/fuzzer.ts';
+import type { FaultKind } from '#checks/fuzz/shape.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { RandomTests } from '#model/random-test.ts';
 import type { Scenario } from '#model/trace.ts';
@@ -8,12 +9,17 @@ import type { Scenario } from '#model/trace.ts';
 /** By protocol, settings that change the cluster but that its random tests never choose. They get a stage of their own. */
 const PINNED_SETTINGS: { readonly [protocol: string]: Scenario['config'] } = { sharded: { ownServers: true } };
 
+/** Seeds never choose slow disks, so these protocols get a stage with them. */
+const WITH_SLOW_DISKS: readonly string[] = ['raft', 'zab', 'multi-paxos', 'two-phase', 'primary-backup'];
+const SLOW_DISK_FAULTS: readonly FaultKind[] = ['slow-disk', 'crash', 'pause', 'partition', 'cut'];
+
 /** One kind of search, which gets an equal share of the subject's time. */
 export interface Stage {
   readonly isDeep: boolean;
   readonly settings?: Scenario['config'];
   readonly sites?: true;
   readonly newServers?: true;
+  readonly faults?: readonly FaultKind[];
 }
 
 interface SoakFailure {
@@ -32,17 +38,23 @@ export async function listStages(plugin: ProtocolPlugin): Promise<readonly Stage
   const stages = (deep !== undefined ? [false, true] : [false]).map((isDeep): Stage => ({ isDeep }));
   const settings = PINNED_SETTINGS[plugin.protocol.name];
   const pinned = settings === undefined ? [] : stages.map((stage) => ({ ...stage, settings }));
+  const slowDisks = WITH_SLOW_DISKS.includes(plugin.protocol.name) ? [{ isDeep: false, faults: SLOW_DISK_FAULTS }] : [];
   return [
     ...stages,
     ...pinned,
+    ...slowDisks,
     ...(withNewServers === undefined ? [] : [{ isDeep: false, newServers: true } as const]),
     ...(plugin.protocol.takesSites ? [{ isDeep: false, sites: true } as const] : []),
   ];
 }
 
-function formatShape({ settings = {}, sites, newServers }: Stage): string {
-  const pinned = Object.entries(settings).map(([key, value]) => ` --set ${key}=${String(value)}`);
-  return (sites ? ' --sites' : '') + (newServers ? ' --new-servers' : '') + pinned.join('');
+function formatShape({ settings = {}, sites, newServers, faults }: Stage): string {
+  return [
+    ...(sites ? [' --sites'] : []),
+    ...(newServers ? [' --new-servers'] : []),
+    ...(faults ? [` --faults ${faults.join()}`] : []),
+    ...Object.entries(settings).map(([key, value]) => ` --set ${key}=${String(value)}`),
+  ].join('');
 }
 
 function soakSeed(plugin: ProtocolPlugin, tests: RandomTests, seed: number, stage: Stage): SoakedSeed {

@@ -7,6 +7,7 @@
  */
 import { movingPackets } from '#kernel/backlog.ts';
 import { simulate } from '#app/run/simulate.ts';
+import { isHalted } from '#model/slow-disk.ts';
 import { linkId, type Moment, type World } from '#model/world.ts';
 import type { Beat } from './beats.ts';
 import type { Voice } from './voice.ts';
@@ -17,11 +18,11 @@ const MOST_EVENTS = 300;
 const hasNote = ({ effects }: Moment, note: string): boolean =>
   effects.some((effect) => effect.type === 'note' && effect.note === note);
 
-/** A message that is held, or that waits for a held link or a paused node, does not keep its attempt alive. */
+/** A message that is held, or that waits for a held link, a paused node or a disk, does not keep its attempt alive. */
 const isInFlight = (world: World, events: ReadonlySet<number>): boolean =>
   movingPackets(world).some(
     ({ seq, held, from, to }) =>
-      !held && events.has(seq) && !world.links[linkId(from, to)]?.held && world.nodes[to]?.status !== 'paused',
+      !held && events.has(seq) && !world.links[linkId(from, to)]?.held && !isHalted(world.nodes[to]),
   );
 
 /** Follows the attempt's messages, and those that they cause, in the run as it would go on without the user. */

@@ -4,7 +4,7 @@
  * going to succeed is always narrated. Once the run repeats itself, only the ends of requests are.
  */
 import type { Millis, NodeId } from '#model/protocol.ts';
-import { isOverdue, type Moment, type Packet } from '#model/world.ts';
+import { isPartOfBacklog, type Moment, type Packet } from '#model/world.ts';
 import { isReply, type Beat } from './beats.ts';
 
 /** How often one node's retry is narrated while nothing is achieved. */
@@ -18,7 +18,7 @@ const typeOf = ({ message }: Packet): unknown => (message as { readonly type?: u
 
 /** Whether a node stores the last of a sender's requests that waited for it, which shows how far it has caught up. */
 function endsBacklog({ node, owner }: Beat, moment: Moment): boolean {
-  if (owner === node || !isOverdue(moment)) return false;
+  if (owner === node || !isPartOfBacklog(moment)) return false;
   const { packet, world, effects } = moment;
   if (!effects.some(({ type }) => type === 'persist' || type === 'write')) return false;
   return !world.packets.some(

@@ -8,6 +8,7 @@ import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { RuleId } from '#model/protocol.ts';
 import type { ScenarioPreset } from '#model/scenario-preset.ts';
 import type { Scenario } from '#model/trace.ts';
+import { forPartner } from './partners.ts';
 import { compareWith } from './start.ts';
 
 /** How far past the end of the played run to look, in virtual time. */
@@ -67,8 +68,19 @@ export function readyMadePairs({ scenarios, rules }: ProtocolPlugin): readonly R
   });
 }
 
-/** Replaces the run on screen with a pair. The rule is on in A and off in B. */
-export async function openReadyMadePair(lab: Lab, plugin: ProtocolPlugin, pair: ReadyMadePair): Promise<void> {
-  await lab.open(plugin, pair.withRule, null);
-  await compareWith(lab, { plugin, scenario: pair.preset.scenario });
+/** A scenario beside the same plan in the protocol that it names as its partner. */
+export interface ProtocolPair {
+  readonly preset: ScenarioPreset;
+  readonly partner: ProtocolPlugin;
+}
+
+/** Replaces the run on screen with a pair. B has the rule off, or runs the partner. */
+export async function openReadyMadePair(
+  lab: Lab,
+  plugin: ProtocolPlugin,
+  pair: ReadyMadePair | ProtocolPair,
+): Promise<void> {
+  const setup = { plugin, scenario: pair.preset.scenario };
+  await lab.open(plugin, 'partner' in pair ? setup.scenario : pair.withRule, null);
+  await compareWith(lab, 'partner' in pair ? forPartner(setup, pair.partner) : setup);
 }

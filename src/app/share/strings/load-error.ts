@@ -34,7 +34,7 @@ export type LoadError =
       readonly max: number;
     }
   | { readonly kind: 'taken-name'; readonly name: string }
-  | Each<'bad-name' | 'bad-latency' | 'bad-sites', { readonly detail: Sentence }>
+  | Each<'bad-name' | 'bad-latency' | 'bad-sites' | 'bad-fault', { readonly detail: Sentence }>
   /** None of the clusters that random tests use can work with these settings. */
   | { readonly kind: 'unfit-settings'; readonly detail: Sentence }
   /** Each setting is valid, but a server cannot start with all of them in this cluster. */

@@ -1,10 +1,12 @@
 /** Parses and validates the user's constraints on random tests before any test runs. */
 import { settingsError } from '#checks/fuzz/settings-error.ts';
 import { shaped, type FaultKind, type Shape } from '#checks/fuzz/shape.ts';
+import { refuseSlowDisk } from '#kernel/permits.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { RandomTests } from '#model/random-test.ts';
 import type { Millis, Plain } from '#model/protocol.ts';
-import { errorSentence } from '#model/sentence.ts';
+import { errorSentence, sentence } from '#model/sentence.ts';
+import { explainRefusal } from '#model/strings/strings.ts';
 import { readPlanned } from '#model/text.ts';
 import type { Planned, Scenario } from '#model/trace.ts';
 import { NEWEST_FORMAT } from '#app/share/format.ts';
@@ -45,11 +47,17 @@ export function readShape(
   };
   // This cluster has the most nodes named in the plan, so any node that it lacks is missing from all clusters.
   const { scenario } = shaped(plugin, randomTests, { ...shape, plan: plan.flatMap(sizingLines) })(1, []);
+  if (faults.includes('slow-disk')) loadErrors.push(...findSlowDiskErrors(plugin, scenario));
   const problem = shape.settings === undefined ? null : settingsError(plugin, scenario);
   if (problem !== null) loadErrors.push({ kind: 'unfit-settings', detail: errorSentence(problem) });
   const planned = checkedPlan(loadErrors, plugin, scenario, plan, NEWEST_FORMAT, isOld);
   const whole: Shape = planned.length === 0 ? shape : { ...shape, plan: planned };
   return { shape: Object.keys(whole).length === 0 ? null : whole, example: { ...scenario, plan: planned }, loadErrors };
+}
+
+function findSlowDiskErrors({ protocol }: ProtocolPlugin, scenario: Scenario): readonly LoadError[] {
+  const why = refuseSlowDisk(scenario, scenario.servers.at(-1)!, protocol);
+  return why === null ? [] : [{ kind: 'bad-fault', detail: sentence((language) => explainRefusal(why, language)) }];
 }
 
 function findSiteErrors({ protocol }: ProtocolPlugin, settings: Scenario['config']): readonly LoadError[] {

@@ -40,7 +40,8 @@ export function calmFrom(world: FileWorld, layout: Layout): Millis | null {
     Object.values(links).every(({ cut, held, loss, latency }) => !cut && !held && !loss && latency === null) &&
     packets.every(({ held }) => !held) &&
     Object.values(nodes).every(
-      ({ status, clock: { rate } }) => status !== 'paused' && rate < MAX_DRIFT && rate * MAX_DRIFT > 1,
+      ({ status, disk, clock: { rate } }) =>
+        status !== 'paused' && disk === undefined && rate < MAX_DRIFT && rate * MAX_DRIFT > 1,
     ) &&
     isMajority(metadataNodes, (id) => nodes[id]?.status === 'up') &&
     metadataNodes.some((id) => isServing(world, id));

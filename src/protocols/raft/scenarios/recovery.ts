@@ -9,6 +9,7 @@ export const RECOVERY_SPECS = {
   /** The old member is removed first, as etcd requires. */
   'replace-member': {
     ...cluster,
+    unvaried: true,
     plan: `
       20ms   fire n1 election
       200ms  request c1>n1 put x 1
@@ -23,6 +24,7 @@ export const RECOVERY_SPECS = {
   /** n1 and n2 commit x = 2 while n3 is down. */
   'forced-recovery': {
     ...cluster,
+    unvaried: true,
     plan: `
       20ms   fire n1 election
       200ms  request c1>n1 put x 1

@@ -296,6 +296,13 @@ const CLAIMS: ScenarioExpectations<ScenarioId, Run> = {
     expect(leader(run)).toEqual({ term: 2, node: 'n3' });
     expect(answers(run, 'c1')).toEqual(['put x 1 → null', 'get x → null']);
   },
+  'stuck-disk': (run) => {
+    const wait = run.moments.findIndex(({ choice }) => choice?.type === 'sync');
+    expect(run.moments[wait]!.choice).toMatchObject({ node: 'n3' });
+    expect(run.moments.slice(wait).filter(({ node }) => node === 'n3')).toEqual([]);
+    expect(run.observed.leaders).toEqual({ 1: 'n3', 2: 'n1' });
+    expect(answers(run, 'c1')).toEqual(['put x 1 → null', 'put x 2 → null']);
+  },
   'different-members': (run) => {
     expect(['n1', 'n3'].map((id) => server(run, id))).toMatchObject(Array(2).fill({ role: 'leader', currentTerm: 1 }));
     expect(answers(run, 'c2')).toEqual(['get x → null']);

@@ -354,6 +354,19 @@ const SPECS = {
     plan: '5ms crash n1',
     until: 1_500,
   },
+  /** With this seed, n3 is the first leader in both Raft and ZAB, and no vote is split. */
+  'stuck-disk': {
+    servers: servers(3),
+    seed: 2,
+    config: { preVote: false },
+    plan: `
+      600ms  request c1>leader put x 1
+      1000ms slow disk leader stuck
+      1050ms request c1>leader put x 2`,
+    until: 1_600,
+    unvaried: true,
+    partner: 'zab',
+  },
   ...PRE_VOTE_SPECS,
   ...DISK_SPECS,
   ...RECOVERY_SPECS,

@@ -40,6 +40,7 @@ export const RAFT_MAIN_EVENTS: { readonly [scenario: string]: MainEvent } = {
   'pre-vote-last-leader': 'note pre-vote-refused-last-leader n3',
   'refused-append': ['note append-refused-too-short n3', 'broken TimeoutSinceLeader'],
   'leader-leaves-in-vain': ['note asks-for-pre-votes n3', 'note pre-vote-refused-leader-alive'],
+  'stuck-disk': ['note proposed n3 index=4', 'note election-won n1'],
   'empty-disk': ['reply c1.1 ok', 'note vote-granted n2 candidate=n3', 'note election-won n3'],
   'three-regions': ['down dub-1', 'note election-won'],
   'two-data-centres': ['reply c1.1 ok', 'down main-3'],

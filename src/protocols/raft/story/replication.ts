@@ -3,7 +3,7 @@ import { joinSentences } from '#base/prose.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { reaches } from '#model/reach.ts';
 import type { Line } from '#model/story/story.ts';
-import { isOverdue } from '#model/world.ts';
+import { isPartOfBacklog } from '#model/world.ts';
 import { entryAt, entryText, lastIndex, termAt } from '#protocols/raft/node/log.ts';
 import type { NoteParams } from '#protocols/raft/node/notes.ts';
 import { numberSetting } from '#protocols/raft/node/settings.ts';
@@ -116,7 +116,7 @@ function acceptedLine(
       same: () => [...same(), 'resent'],
       say: (_, { nodes }) => strings.storesResent(nodes, leader, before + 1, last, describe(state, last)),
     };
-  if (isOverdue(scene.moment) && !scene.isAwaited) return backlogLine(strings, leader);
+  if (isPartOfBacklog(scene.moment) && !scene.isAwaited) return backlogLine(strings, leader);
   const { message } = scene.moment.packet!;
   return {
     name: entries > 1 ? names.catchUp : names.appendReply,

@@ -11,6 +11,7 @@ const FALSE_SUSPICIONS: readonly Choice['type'][] = [
   'pause',
   'holdLink',
   'slow',
+  'slowDisk',
   'lossy',
   'drop',
   'delay',

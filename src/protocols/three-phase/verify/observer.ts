@@ -97,13 +97,14 @@ export function isFastEnough(travels: Millis, env: Env): boolean {
   return travels * 2 < timeoutOf(env);
 }
 
-/** True if messages arrive on time and clocks are correct, so that a timeout proves a crash. */
+/** True if messages arrive on time, no disk is slow and clocks are correct, so that a timeout proves a crash. */
 export function isTimely({ network, links, nodes, packets }: SiteWorld, env: Env): boolean {
   return (
     network.loss === 0 &&
     isFastEnough(network.latency[1], env) &&
     Object.values(links).every(({ cut, held, latency, loss }) => !cut && !held && loss === null && latency === null) &&
     packets.every(({ held }) => !held) &&
+    env.servers.every((site) => nodes[site]?.disk === undefined) &&
     env.servers.every((site) => nodes[site]?.clock.rate === 1 && nodes[site].clock.reading === nodes[site].clock.at)
   );
 }

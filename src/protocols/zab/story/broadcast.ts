@@ -2,7 +2,7 @@
 import type { NodeId } from '#model/protocol.ts';
 import { contactsOf } from '#model/reach.ts';
 import type { Line } from '#model/story/story.ts';
-import { isOverdue } from '#model/world.ts';
+import { isPartOfBacklog } from '#model/world.ts';
 import type { ClientState } from '#protocols/shared/client/node/client.ts';
 import { receiversOf } from '#protocols/shared/kit/story/events.ts';
 import { explainedOnce } from '#protocols/shared/kit/story/notes.ts';
@@ -73,7 +73,7 @@ function loggedLine(
   strings: ZabStoryStrings,
   { moment, isAwaited }: ZabScene,
 ): Line<{ readonly zxid: Zxid }, ZabScene> {
-  if (isAwaited || !isOverdue(moment))
+  if (isAwaited || !isPartOfBacklog(moment))
     return {
       name: strings.names.ack,
       weight: 'detail',

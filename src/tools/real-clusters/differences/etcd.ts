@@ -93,4 +93,17 @@ export const ETCD_DIFFERENCES: readonly Difference[] = [
     remedy: { sessions: true },
     experiments: ['first-server-down', 'write-without-leader'],
   },
+  {
+    situation: 'Write at a leader whose syncs take 200 ms',
+    real: 'The write takes about 406 ms, because etcd also syncs its database. If only its log is slow, or the client is at a follower, it takes about 210 ms.',
+    lab: 'A server has one disk and syncs once, so the write takes about 200 ms.',
+    source: 'measured with strace',
+    run: {
+      servers: 3,
+      network: { latency: '1ms' },
+      settings: { electionTimeout: 1000, heartbeat: 100, sessions: false, retryAfter: 1000 },
+      plan: '0ms fire n1 election; 500ms slow disk n1 200ms; 600ms request c1>n1 put x 1',
+      until: 1_000,
+    },
+  },
 ];

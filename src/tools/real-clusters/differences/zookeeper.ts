@@ -31,4 +31,16 @@ export const ZOOKEEPER_DIFFERENCES: readonly Difference[] = [
     source: 'FastLeaderElection.java, lookForLeader',
     experiments: ['paused-followers'],
   },
+  {
+    situation: 'A follower’s disk is stuck',
+    real: 'The leader drops the follower after 10 to 11 s, because an acknowledgement may take at most `syncLimit`.',
+    lab: 'The follower stays connected, because it still responds to pings.',
+    source: 'measured with strace',
+    run: {
+      servers: 3,
+      settings: { tickTime: 2000 },
+      plan: '1s slow disk n1 stuck; 2s request c1>n3 put x 1',
+      until: 20_000,
+    },
+  },
 ];

@@ -1,5 +1,6 @@
 /** Tells that the lab has dropped messages because a buffer or its whole network is full, and what fills it. */
 import type { Filler, NetworkStrings } from '#app/narration/rounds/strings/en-network.ts';
+import { isBlockedByDisk } from '#model/slow-disk.ts';
 import { isBufferOverflow, isOverLimit, LIMITS, type Moment, type Packet, type World } from '#model/world.ts';
 
 /** The messages for paused nodes count together, and all others by their link. */
@@ -26,5 +27,7 @@ export function tellLimit(strings: NetworkStrings, { world, losses }: Moment): s
 /** `moment` must have lost a message to a full buffer. */
 export function tellFullBuffer(strings: NetworkStrings, { world, losses }: Moment): string {
   const { from, to, channel } = losses.find(isBufferOverflow)!.packet;
-  return strings.fullBuffer(from, to, world.nodes[to]?.status === 'paused', channel === 'connection');
+  const isPaused = world.nodes[to]?.status === 'paused';
+  const cause = isPaused ? 'paused' : isBlockedByDisk(world.nodes[to]) ? 'disk' : 'link';
+  return strings.fullBuffer(from, to, cause, channel === 'connection');
 }

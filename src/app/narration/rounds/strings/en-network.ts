@@ -60,9 +60,13 @@ export const network = {
     `The lab itself dropped messages at its limit of ${formatNumber(limit)} in flight: ${formatNumber(count)} were ${kind === 'paused' ? 'waiting for the paused' : 'on the link between'} ${nodeList(nodes)}.`,
   fullInbox: (limit: number, node: NodeId) =>
     `The lab itself dropped messages for ${node}, at its limit of ${formatNumber(limit)} in flight to one node.`,
-  fullBuffer(from: NodeId, to: NodeId, isPaused: boolean, isConnection: boolean) {
-    const owner = isPaused ? `the paused ${to}` : `the link from ${from} to ${to}`;
-    const drops = `drops further messages ${isPaused ? `to ${to}` : 'on that link'}`;
+  fullBuffer(from: NodeId, to: NodeId, cause: 'paused' | 'disk' | 'link', isConnection: boolean) {
+    const owner = {
+      paused: `the paused ${to}`,
+      disk: `${to}, which waits for its disk,`,
+      link: `the link from ${from} to ${to}`,
+    }[cause];
+    const drops = `drops further messages ${cause === 'link' ? 'on that link' : `to ${to}`}`;
     return `The buffer for ${owner} is full, so the lab ${isConnection ? `resets ${from}’s connection to ${to}` : drops}.`;
   },
   stillFull: 'The lab’s network is full, so the lab has dropped further messages.',

@@ -1,6 +1,7 @@
 /** What the conclusions of several subjects share: which servers have stopped, who leads, and who is stuck. */
 import { displayWidth } from '#base/display-width.ts';
 import { joinSentences } from '#base/prose.ts';
+import { isBlockedByDisk, isStuckOnDisk } from '#model/slow-disk.ts';
 import {
   ranked,
   WIDEST_HEADLINE,
@@ -17,7 +18,7 @@ import { contactsOf, isInMinority, runningAmong } from '#model/reach.ts';
 import { serversIn } from '#model/servers.ts';
 import type { Prediction } from '#model/story/story.ts';
 import { serverStatusStrings } from '#model/strings/en-server-status.ts';
-import type { Moment } from '#model/world.ts';
+import type { Moment, NodeRecord } from '#model/world.ts';
 import { identify } from '#model/wording.ts';
 import { opOf } from '#protocols/shared/kit/node/command.ts';
 import { serverConclusionStrings } from '#protocols/shared/kit/strings/en-conclusion.ts';
@@ -48,9 +49,16 @@ function joinStatements(statements: readonly Statement[]): readonly Statement[] 
   return [{ rank: 'state', text: texts[0]!, about }, ...statements.slice(2)];
 }
 
-export function tellStopped({ world, scenario }: EndOfRun, language: Language): readonly Statement[] {
-  return (['down', 'paused'] as const).flatMap((status) => {
-    const nodes = serversIn(world, scenario).filter((node) => world.nodes[node]!.status === status);
+function absenceOf(record: NodeRecord): 'down' | 'paused' | 'waitsForDisk' | null {
+  if (record.status !== 'up') return record.status;
+  return isStuckOnDisk(record) ? 'waitsForDisk' : null;
+}
+
+/** `told` are servers that other sentences describe. */
+export function tellStopped({ world, scenario }: EndOfRun, language: Language, told: Nodes = []): readonly Statement[] {
+  const servers = serversIn(world, scenario).filter((node) => !told.includes(node));
+  return (['down', 'paused', 'waitsForDisk'] as const).flatMap((status) => {
+    const nodes = servers.filter((node) => absenceOf(world.nodes[node]!) === status);
     if (nodes.length === 0) return [];
     return [{ rank: 'state', text: serverStatusStrings[language][status](nodes), isBare: true }];
   });
@@ -87,18 +95,22 @@ export function summariseLeadership(
     world,
     outlook.flatMap(({ expects }) => (expects?.kind === 'no-commit' ? expects.nodes : [])),
   );
+  const onStuckDisks = running.filter((node) => isStuckOnDisk(world.nodes[node]));
   // The outlook's first sentence is about the cluster as a whole.
   const standstill = outlook[0]?.expects?.kind === 'no-commit' ? outlook[0].text : null;
   const isCutOff = (node: NodeId): boolean =>
     leader === null ? unable.includes(node) : contactsOf(world, leader, [node]).length === 0;
-  const seeking = running.filter((node) => leadership.isSeeking(node));
+  const seeking = running.filter((node) => leadership.isSeeking(node) && !onStuckDisks.includes(node));
   const members = leader === null ? [] : runningAmong(world, leadership.membersOf(leader));
-  const others = members.filter((node) => ![leader, ...rivals, ...seeking].includes(node));
-  const rivalries = rivals.flatMap((node) =>
-    statementAbout([node], () =>
-      unable.includes(node) && isCutOff(node) ? strings.strandedLeader(node) : strings.rivalLeader(node, epochOf(node)),
-    ),
-  );
+  const others = members.filter((node) => ![leader, ...rivals, ...seeking, ...onStuckDisks].includes(node));
+  const describeRival = (node: NodeId): string => {
+    if (isBlockedByDisk(world.nodes[node]) && leadership.leads(node)! < leadership.leads(leader!)!)
+      return strings.blockedRival(node);
+    return unable.includes(node) && isCutOff(node)
+      ? strings.strandedLeader(node)
+      : strings.rivalLeader(node, epochOf(node));
+  };
+  const rivalries = rivals.flatMap((node) => statementAbout([node], () => describeRival(node)));
   const troubles = [
     ...statementAbout(seeking.filter(isCutOff), (nodes) => leadership.describeSeeking(nodes, true)),
     ...statementAbout(
@@ -106,20 +118,23 @@ export function summariseLeadership(
       (nodes) => leadership.describeSeeking(nodes, false),
     ),
     ...statementAbout(others.filter(isCutOff), (nodes) => strings.outOfTouch(nodes, leader!)),
-    ...tellStopped(end, language),
+    ...tellStopped(end, language, leader === null ? [] : [leader, ...rivals]),
   ];
   const describeLeader = (node: NodeId): string => {
     if (standstill === null && unable.includes(node)) return strings.strandedLeader(node);
+    if (onStuckDisks.includes(node)) return strings.blockedLeader(node, epochOf(node));
     const followers = others.filter((other) => leadership.follows(other, node) && !isCutOff(other));
     return strings.leads(node, epochOf(node), standstill === null && rivals.length === 0 ? followers : []);
   };
-  const stuck = running.filter((node) => [...unable, ...rivals, ...seeking, ...others.filter(isCutOff)].includes(node));
+  const stuck = running.filter((node) =>
+    [...unable, ...rivals, ...seeking, ...onStuckDisks, ...others.filter(isCutOff)].includes(node),
+  );
   const led = running.length === 0 ? [] : [leader === null ? strings.noLeader : describeLeader(leader)];
   const [main, ...rest] =
     standstill === null
       ? joinStatements([...ranked('state', led), ...rivalries, ...troubles])
       : [...ranked('state', [standstill, ...led]), ...rivalries];
-  const isBlocked = standstill !== null || leader === null || unable.includes(leader);
+  const isBlocked = standstill !== null || leader === null || [...unable, ...onStuckDisks].includes(leader);
   return {
     statements: [
       ...tellUnservedRead(end, leadership, stuck, language),

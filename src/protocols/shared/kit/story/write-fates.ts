@@ -1,5 +1,6 @@
 /** What became of a write in a replicated log. Raft, ZAB and Multi-Paxos report its history, and this decides its fate. */
 import { withoutFullStop } from '#base/prose.ts';
+import { diskWaitsIn, isBlockedByDisk } from '#model/slow-disk.ts';
 import type { EndOfRun, Summary, WriteStatus } from '#model/story/conclusion.ts';
 import type { Language } from '#model/language.ts';
 import type { NodeId, OpId } from '#model/protocol.ts';
@@ -134,6 +135,8 @@ function explainUncommitted(
   const outlook = end.outlook as readonly Prediction<MajorityExpectation>[];
   const isHalted = outlook.some(({ isHalt }) => isHalt);
   const minority = outlook.flatMap(({ expects }) => (expects?.kind === 'no-commit' ? expects.nodes : []));
+  const byDisks = explainByDisks(end, holders, isUnsynced, language);
+  if (byDisks !== null) return byDisks;
   if (!isHalted && holders.length > 0 && holders.every((node) => minority.includes(node)))
     return (writes) => strings.inMinority(writes, holders);
   // Until a majority has the write, it is not only waiting for disks.
@@ -141,6 +144,32 @@ function explainUncommitted(
   const unsynced = isReplicated ? runningAmong(end.world, holders).filter((node) => isUnsynced?.(node)) : [];
   return (writes) =>
     unsynced.length === 0 ? strings.uncommitted(writes, holders) : strings.unsynced(writes, unsynced);
+}
+
+/**
+ * Null unless a server that has yet to sync the write is waiting for a slow disk. The disks are named as the cause only
+ * if a majority is running, and the servers that do not wait are too few.
+ */
+function explainByDisks(
+  { world, scenario }: EndOfRun,
+  holders: readonly NodeId[],
+  isUnsynced: ((node: NodeId) => boolean) | undefined,
+  language: Language,
+): WriteStatus['say'] | null {
+  const strings = serverConclusionStrings[language];
+  const servers = serversIn(world, scenario);
+  const running = runningAmong(world, servers);
+  const waits = diskWaitsIn(world).filter(
+    ({ node }) => running.includes(node) && (!holders.includes(node) || isUnsynced?.(node)),
+  );
+  const waiting = waits.map(({ node }) => node);
+  const isMajority = (count: number): boolean => 2 * count > servers.length;
+  if (holders.length > 0 && isMajority(running.length) && !isMajority(running.length - waiting.length)) {
+    const areStuck = waits.every(({ until }) => until === null);
+    return (writes) => strings.waitsForDisks(writes, waiting, areStuck);
+  }
+  const unsynced = waiting.filter((node) => holders.includes(node));
+  return unsynced.length === 0 ? null : (writes) => strings.partlySynced(writes, holders, unsynced);
 }
 
 function firstDecisionsIn<S, M, D>(moments: readonly Moment<S, M, D>[]): ReadonlyMap<unknown, Moment<S, M, D>> {
@@ -184,6 +213,7 @@ function absenceAfter<S, M, D>(
   const { status } = next.world.nodes[node]!;
   if (status === 'down' && hasOnlyCopy(next.world, node)) return { node, kind: 'unreplicated' };
   if (status !== 'up') return { node, kind: status };
+  if (isBlockedByDisk(next.world.nodes[node])) return { node, kind: 'disk' };
   return contactsOf(next.world, next.node!, [node]).length === 0 ? { node, kind: 'cut' } : null;
 }
 

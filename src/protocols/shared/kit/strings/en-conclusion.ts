@@ -10,7 +10,7 @@ type Writes = readonly string[];
 /** Why a server could not take part. */
 export interface Absence {
   readonly node: NodeId;
-  readonly kind: 'down' | 'unreplicated' | 'paused' | 'cut';
+  readonly kind: 'down' | 'unreplicated' | 'paused' | 'disk' | 'cut';
 }
 
 const en = {
@@ -22,7 +22,7 @@ const en = {
     `${node} is cut off from the majority, so it could not serve ${client}’s read.`,
   /** `cause` is a clause about what the next leader did. */
   lost: (writes: Writes, absence: Absence | null, cause: string) =>
-    `${writesDo(writes)} lost${absence === null ? ', because' : `: ${absence.node} ${{ down: 'crashed', unreplicated: `crashed before replicating ${writes.length === 1 ? 'it' : 'them'}`, paused: 'was paused', cut: 'was cut off' }[absence.kind]}, and`} ${cause}`,
+    `${writesDo(writes)} lost${absence === null ? ', because' : `: ${absence.node} ${{ down: 'crashed', unreplicated: `crashed before replicating ${writes.length === 1 ? 'it' : 'them'}`, paused: 'was paused', disk: 'was waiting for its disk', cut: 'was cut off' }[absence.kind]}, and`} ${cause}`,
   lostCommit: (writes: Writes, leader: NodeId | null) =>
     withCause(
       `The committed ${writes.length === 1 ? 'write' : 'writes'} ${writesDo(writes, 'was', 'were')} lost`,
@@ -38,6 +38,9 @@ const en = {
     `${leader} leads ${epoch}${followers.length === 0 ? '' : `, and ${does(followers, 'follows', 'follow')} it`}.`,
   strandedLeader: (node: NodeId) => `${node} still acts as a leader, but is cut off and cannot commit.`,
   rivalLeader: (node: NodeId, epoch: string) => `${node} also acts as a leader, in ${epoch}.`,
+  blockedLeader: (node: NodeId, epoch: string) =>
+    `${node} leads ${epoch}, but handles nothing while it waits for its disk.`,
+  blockedRival: (node: NodeId) => `${node} is waiting for its disk, and does not know that it was replaced.`,
   outOfTouch: (nodes: Nodes, leader: NodeId) => `${does(nodes, 'is', 'are')} cut off from ${leader}.`,
   committed: (writes: Writes) => `${writesDo(writes)} committed`,
   survived: (writes: Writes, leader: NodeId) =>
@@ -48,6 +51,10 @@ const en = {
     `${writesDo(writes)} still open: in the ${holders.length === 1 ? 'log' : 'logs'} of ${nodeList(holders)}, which cannot reach a majority`,
   unsynced: (writes: Writes, nodes: Nodes) =>
     `${writesDo(writes)} still open: ${does(nodes, 'has', 'have')} not synced ${writes.length === 1 ? 'it' : 'them'} to disk, and only synced copies count`,
+  waitsForDisks: (writes: Writes, nodes: Nodes, areStuck: boolean) =>
+    `${writesDo(writes)} still open: ${does(nodes, 'has', 'have')} not synced ${writes.length === 1 ? 'it' : 'them'}, because ${nodes.length === 1 ? 'its disk is' : 'their disks are'} ${areStuck ? 'stuck' : 'slow'}`,
+  partlySynced: (writes: Writes, holders: Nodes, waiting: Nodes) =>
+    `${writesDo(writes)} still open: in the ${holders.length === 1 ? 'log' : 'logs'} of ${nodeList(holders)}, but not on disk at ${nodeList(waiting)}`,
   contradicted: (writes: Writes) =>
     `${writesDo(writes, 'was', 'were')} committed but then went missing, so the lab cannot tell the outcome`,
   unknown: (writes: Writes) => `${writesDo(writes, 'has', 'have')} an outcome that the lab cannot determine`,

@@ -63,6 +63,8 @@ export const chineseScenarios = scenarioTexts({
     Follower n2 还没刷盘就确认了写入。随后断电，这次已提交的写入丢失了。`,
   'empty-disk': `节点清空磁盘后重启
     n2 丢失了一次已提交的写入，随后又投票给从未收到这次写入的 n3。`,
+  'stuck-disk': `Leader 的磁盘卡住了
+    n3 等待磁盘期间不发送任何消息，于是被取代。换成 ZAB，Leader 会留任，并依靠 Follower 完成提交。`,
   'different-members': `各节点的成员配置不一致
     n3 以为集群里只有自己，于是同一个任期出现了两个 Leader。`,
   'three-regions': `三个地域，Leader 所在的站点宕机

@@ -107,6 +107,7 @@ const en = {
       clock: 'Clock faults',
       fire: 'Early timeouts',
       reset: 'Connection resets',
+      'slow-disk': 'Slow disks',
     } satisfies Record<FaultKind, string>,
     every: 'Time between faults (ms)',
     bySeed: 'random',

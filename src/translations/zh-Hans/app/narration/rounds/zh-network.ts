@@ -34,9 +34,13 @@ export const network = {
   full: (limit, { kind, count, nodes }) =>
     zh`在途消息达到 ${formatNumber(limit)} 条的上限，实验室自己丢弃了消息：有 ${formatNumber(count)} 条${kind === 'paused' ? zh`在等待已暂停的 ${nodeList(nodes)}` : zh`积压在 ${nodeList(nodes)} 之间的链路上`}。`,
   fullInbox: (limit, node) => zh`发给 ${node} 的在途消息达到 ${formatNumber(limit)} 条的上限，实验室自己丢弃了消息。`,
-  fullBuffer(from, to, isPaused, isConnection) {
-    const owner = isPaused ? zh`${to} 已暂停，它的` : zh`从 ${from} 到 ${to} 的链路`;
-    const drops = isPaused ? zh`会丢弃之后发给 ${to} 的消息` : '会丢弃这条链路上的后续消息';
+  fullBuffer(from, to, cause, isConnection) {
+    const owner = {
+      paused: zh`${to} 已暂停，它的`,
+      disk: zh`${to} 正在等待磁盘，它的`,
+      link: zh`从 ${from} 到 ${to} 的链路`,
+    }[cause];
+    const drops = cause === 'link' ? '会丢弃这条链路上的后续消息' : zh`会丢弃之后发给 ${to} 的消息`;
     return zh`${owner}缓冲区已满，所以实验室${isConnection ? zh`重置了 ${from} 与 ${to} 的连接` : drops}。`;
   },
   stillFull: '实验室的网络已满，所以它又丢弃了一些消息。',

@@ -90,6 +90,7 @@ export const table = translate<typeof exploreStrings>('explore', {
       clock: '时钟故障',
       fire: '提前超时',
       reset: '连接重置',
+      'slow-disk': '慢速磁盘',
     },
     every: '故障间隔（ms）',
     bySeed: '随机',

@@ -46,6 +46,7 @@ export const table = translate<typeof compareStrings>('compare', {
     mayNotMatter: '本次运行可能用不到这条规则。可以在两边播放时加入故障，或选择现成的对比。',
     exampleText: '现成的对比会替换本次运行，其中的两次运行按同一个时钟并排播放。',
     example: (rule) => zh`规则“${rule}”在 A 中开启，在 B 中关闭。`,
+    partners: (a, b) => zh`A 运行 ${a}，B 运行 ${b}，两者的请求和故障相同。`,
     noExamples: '此协议没有现成的对比。',
     noSettings: '此协议没有设置项。',
     noBranches: '本次运行还没有其他分支。回到较早的时刻，做点不同的事，比如让一个节点崩溃，就会产生分支。',
