@@ -11,8 +11,10 @@ import { MANIFEST_FILE, type Manifest } from '#hosts/offline/site.ts';
 import { listCoreFiles } from '#tools/site/offline-packs.ts';
 import { linkChunks } from './link-chunks.ts';
 
+/** Quality 10 saves a tenth but takes five times as long, so only the template that most pages use gets it. */
+const QUALITY: Readonly<Record<TemplateKind, number>> = { core: 10, full: 9 };
 /** The workers repeat much of the page's code, which a window of 16 MB finds and gzip does not. */
-const BROTLI = { params: { [constants.BROTLI_PARAM_QUALITY]: 9, [constants.BROTLI_PARAM_LGWIN]: 24 } };
+const WINDOW_BITS = 24;
 
 /** `leftOut` names the chunks that neither template contains. The core one has only what the site keeps for offline use. */
 export async function writeTemplates(site: string, leftOut: readonly string[]): Promise<void> {
@@ -45,7 +47,9 @@ async function createTemplate(site: string, kind: TemplateKind, leftOut: Readonl
   const decoderLicence = readFileSync(join(decoder, '../../LICENSE-MIT.txt'), 'utf8');
   files['licenses.md'] = [read('LICENSE.txt'), read('licenses.md'), '## brotli-dec-wasm', decoderLicence].join('\n\n');
   const loader = await bundleLoader();
-  const archive = await promisify(brotliCompress)(JSON.stringify(files), BROTLI);
+  const archive = await promisify(brotliCompress)(JSON.stringify(files), {
+    params: { [constants.BROTLI_PARAM_QUALITY]: QUALITY[kind], [constants.BROTLI_PARAM_LGWIN]: WINDOW_BITS },
+  });
   return `<!doctype html>
 <html lang="en">
 <head>
