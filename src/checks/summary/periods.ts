@@ -127,7 +127,7 @@ function locate(stretches: readonly Stretch[], waits: readonly Wait[]): readonly
   });
 }
 
-/** A notable wait is told once: in the first outage that it meets, or else in the period that has most of it. */
+/** A notable wait belongs to the first outage that it meets, or else to the period that has most of it. */
 function withWaits(stretches: readonly Stretch[], waits: readonly Wait[]): RunPeriods {
   const places = locate(stretches, waits);
   const inside = stretches.map((): Wait[] => []);

@@ -88,13 +88,8 @@ export function summariseLeadership(
   const outlook = end.outlook as readonly Prediction<MajorityExpectation>[];
   const running = runningAmong(world, serversIn(world, scenario));
   const epochOf = (node: NodeId): string => leadership.epochText(leadership.leads(node)!);
-  const [leader = null, ...rivals] = running
-    .filter((node) => leadership.leads(node) !== null)
-    .toSorted((a, b) => leadership.leads(b)! - leadership.leads(a)!);
-  const unable = runningAmong(
-    world,
-    outlook.flatMap(({ expects }) => (expects?.kind === 'no-commit' ? expects.nodes : [])),
-  );
+  const [leader = null, ...rivals] = leadersAmong(running, leadership);
+  const unable = runningAmong(world, unableToCommit(outlook));
   const onStuckDisks = running.filter((node) => isStuckOnDisk(world.nodes[node]));
   // The outlook's first sentence is about the cluster as a whole.
   const standstill = outlook[0]?.expects?.kind === 'no-commit' ? outlook[0].text : null;
@@ -152,6 +147,17 @@ export function summariseLeadership(
       return { text: strings.steppedDown(node!, leader, epochOf(leader)) };
     },
   };
+}
+
+/** The running servers that think they lead, with the latest epoch first. */
+function leadersAmong(running: readonly NodeId[], leadership: Leadership): readonly NodeId[] {
+  return running
+    .filter((node) => leadership.leads(node) !== null)
+    .toSorted((a, b) => leadership.leads(b)! - leadership.leads(a)!);
+}
+
+function unableToCommit(outlook: readonly Prediction<MajorityExpectation>[]): readonly NodeId[] {
+  return outlook.flatMap(({ expects }) => (expects?.kind === 'no-commit' ? expects.nodes : []));
 }
 
 /** A server that is left `behind` has an old value only after a write without it. `leader` must be able to commit. */
