@@ -53,3 +53,15 @@ test('the tests catch a Raft that votes twice', async () => {
   const { found } = await fuzz('raft', ['vote-once'], 100);
   expect(found?.trace.scenario.sites).toBeDefined();
 });
+
+test('a test on a slow network gets distances that its audit can work with', async () => {
+  const plugin = await load('raft');
+  const tests = await plugin.randomTests();
+  const seeds = Array.from({ length: 100 }, (_, index) => index + 1);
+  const slow = seeds.filter((seed) => tests(seed, []).scenario.network.latency[1] > 40);
+  const sited = shaped(plugin, tests, { sites: true });
+  expect(slow).not.toEqual([]);
+  expect(Math.max(...slow.flatMap((seed) => Object.values(sited(seed, []).scenario.sites!.roundTrips)))).toBeLessThan(
+    40,
+  );
+});

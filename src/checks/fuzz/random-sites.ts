@@ -4,7 +4,7 @@ import { CATEGORY } from '#model/choice.ts';
 import type { NodeId, Protocol } from '#model/protocol.ts';
 import type { RandomTest } from '#model/random-test.ts';
 import { listSites, MOST_SITES, pairsOfSites } from '#model/sites.ts';
-import type { Planned } from '#model/trace.ts';
+import { DEFAULT_NETWORK, type Planned } from '#model/trace.ts';
 import { linkId } from '#model/world.ts';
 import type { Fault } from './variation.ts';
 
@@ -15,8 +15,8 @@ export function inRandomSites({ siteSetting }: Protocol, test: RandomTest, seed:
   const { servers, clients, network, config, plan } = test.scenario;
   const names = SITE_NAMES.slice(0, Math.min(servers.length, 2 + rng.below(MOST_SITES - 1)));
   const of = Object.fromEntries([...spread(rng, servers, names), ...spread(rng, clients, names)]);
-  // The audit expects a cluster that works, so no distance exceeds the latency for which the test's timeouts were chosen.
-  const longest = Math.max(1, Math.floor(1.9 * network.latency[1]));
+  // The audit expects a cluster that works. It repairs a slow network, but cannot shorten a distance.
+  const longest = Math.max(1, Math.floor(1.9 * Math.min(network.latency[1], DEFAULT_NETWORK.latency[1])));
   const roundTrips = Object.fromEntries(pairsOfSites(names).map((pair) => [linkId(...pair), 1 + rng.below(longest)]));
   const calm = plan.findLast(([, { type }]) => CATEGORY[type] === 'fault')?.[0] ?? Math.floor(test.until / 2);
   const faults = Array.from({ length: rng.below(4) }, (): readonly Planned[] => {
