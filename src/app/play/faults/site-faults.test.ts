@@ -100,7 +100,7 @@ describe('a site', () => {
     const lab = await open();
     const third = ['Frankfurt', 'Dublin', 'Virginia'].find((site) => site !== first && site !== second)!;
     await press(lab, 'isolate', first);
-    expect(offered(lab, third)).toEqual(['crash', 'isolate']);
+    expect(offered(lab, third)).toEqual(['crash', 'isolate', 'slowDisk']);
     await press(lab, 'isolate', second);
     await press(lab, 'rejoin', first);
     expect([linkOf(lab, first, third).hasFault, linkOf(lab, first, second).there.cut]).toEqual([false, true]);
