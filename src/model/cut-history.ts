@@ -47,15 +47,20 @@ export class CutHistory {
 
   /**
    * A run records Isolate as an ordinary partition or cut, so any that takes a node's last link isolates it. A node that
-   * only loses its links to the nodes that are isolated by the same event has been left alone.
+   * only loses its links to the nodes that are isolated by the same event has been left alone. The same goes for `sites`.
    */
-  recordEvent(choice: Choice): void {
+  recordEvent(choice: Choice, sites: Group = []): void {
     this.record(choice, (newCuts) => {
       const isolated: NodeId[] = [];
       const ends = newCuts.map(endsOf);
+      const hadOwnLink = (group: Group): boolean =>
+        ends.some(
+          ([from, to]) =>
+            group.includes(from) !== group.includes(to) && !isolated.includes(from) && !isolated.includes(to),
+        );
       for (const node of new Set(choice.type === 'partition' ? choice.groups.flat() : ends.flat())) {
-        const hadOwnLink = ends.some((pair) => pair.includes(node) && !pair.some((id) => isolated.includes(id)));
-        if (hadOwnLink && this.isAlone([node])) isolated.push(node);
+        const groups = [[node], ...sites.map(this.membersOf).filter((members) => members.includes(node))];
+        isolated.push(...(groups.find((group) => hadOwnLink(group) && this.isAlone(group)) ?? []));
       }
       return isolated;
     });

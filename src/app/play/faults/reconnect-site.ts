@@ -21,7 +21,7 @@ export function reconnectSite(branch: Branch, seq: number, site: string): Choice
   const isAlone = own.length === 2 * (sitesOf(world).length - 1);
   const links = (wanted.length === 0 && isAlone ? own : wanted).map((link) => renameLink(link, zoneName));
   if (links.length === 0) return null;
-  // The line `reconnect` keeps its meaning in another layout, but it knows only which single nodes are isolated.
+  // The line `reconnect` keeps its meaning in another layout, so it is used wherever it restores the same links.
   const line: Choice = { type: 'mend', links: [linkId(node, node)], keepsCuts: true };
   const effect = withWholeSites(world.network, resolveLineAt(branch, seq, line)[0]!);
   const isSame = 'links' in effect && effect.links.toSorted().join() === links.toSorted().join();

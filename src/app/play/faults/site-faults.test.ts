@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import type { Lab } from '#app/lab.ts';
 import { labelFault } from '#app/narration/network/fault-names.ts';
 import { networkFaultsIn } from '#app/run/network-faults.ts';
+import { resolveLineAt } from '#app/run/reconnect.ts';
 import { assemble } from '#app/share/scenario.ts';
 import { momentOf } from '#app/state.ts';
 import { assert } from '#base/assert.ts';
@@ -90,6 +91,20 @@ describe('a site', () => {
     expect(linkOf(lab, 'Frankfurt', 'Virginia').there.cut).toBe(true);
     await press(lab, 'rejoin', 'Virginia');
     expect(worldOf(lab).links).toEqual({});
+  });
+
+  test.each([
+    ['Frankfurt', 'Dublin', 'Virginia'],
+    ['Dublin', 'Frankfurt', 'Virginia'],
+    ['Dublin', 'Virginia', 'Frankfurt'],
+  ])('a typed `reconnect %s` leaves %s isolated', async (first, second, third) => {
+    const lab = await open();
+    await press(lab, 'isolate', first);
+    await press(lab, 'isolate', second);
+    const [node, { branch, cursor }] = [`zone:${first}`, lab.store.getState()];
+    const [choice] = resolveLineAt(branch, cursor, { type: 'mend', links: [`${node}>${node}`], keepsCuts: true });
+    await lab.choose(choice!);
+    expect([linkOf(lab, first, third).hasFault, linkOf(lab, first, second).there.cut]).toEqual([false, true]);
   });
 
   test.each([
