@@ -3,7 +3,7 @@ import { expect, test, type Lab } from './lab.ts';
 
 const button = ({ page }: Lab, name: string) => page.getByRole('button', { name, exact: true });
 
-test.use({ contextOptions: { reducedMotion: 'reduce' } });
+test.use({ viewport: { width: 1440, height: 900 }, contextOptions: { reducedMotion: 'reduce' } });
 
 test('a card slows down a disk, and the stage names the fault until the disk is restored', async ({ lab, page }) => {
   await lab.openRun({ length: 150, open: 'none' });
@@ -21,6 +21,15 @@ test('a card slows down a disk, and the stage names the fault until the disk is 
   await lab.node('n2').press('Enter');
   await button(lab, 'Restore its disk').click();
   await expect(lab.node('n2')).not.toHaveAccessibleName(/disk/);
+});
+
+test('in a low window, the action is in the card’s menu', async ({ lab, page }) => {
+  await page.setViewportSize({ width: 1366, height: 650 });
+  await lab.openRun({ length: 150, open: 'none' });
+  await lab.node('n2').press('Enter');
+  await button(lab, 'More actions').click();
+  await page.getByRole('menuitem', { name: 'Slow down its disk…' }).click();
+  await expect(page.getByLabel('Extra time per sync (ms)')).toBeVisible();
 });
 
 test('a follower with a stuck disk shows its waiting entry until Heal', async ({ lab }) => {

@@ -34,6 +34,7 @@ import type { NodeId } from '#model/protocol.ts';
 import { serversOf } from '#model/servers.ts';
 import { explainRefusal } from '#model/strings/strings.ts';
 import { askAbout } from '#ui/run/asking.ts';
+import { useMedia } from '#ui/shared/hooks/use-media.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { useLab, useLabState, useStrings, useView } from '#ui/shared/use-lab.ts';
 import { FaultDropdown, FaultItem } from './FaultDropdown.tsx';
@@ -111,10 +112,12 @@ export function FaultButtons({ target, children }: { readonly target: FaultTarge
   const hasActions = faults.some(({ does }) => 'action' in does);
   const isDown = faults.some(({ id }) => id === 'restart');
   const hasSlowDisk = faults.some(({ id }) => id === 'restoreDisk');
+  // In a low window, a further row would keep a server's card from fitting between the servers.
+  const isLow = useMedia('(max-height: 759px)');
   const isInMenu: { readonly [id in FaultId]?: boolean } = {
     request: hasActions,
     replace: !isDown,
-    slowDisk: isDown || hasSlowDisk,
+    slowDisk: isDown || hasSlowDisk || (isLow && target.type === 'node'),
   };
   const common = COMMON.filter(([id]) => !isInMenu[id]).flatMap(([id, Icon, isFault]) =>
     faults.filter((fault) => fault.id === id).map((fault) => ({ fault, Icon, isFault })),
