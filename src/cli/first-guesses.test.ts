@@ -82,6 +82,7 @@ test.each([
   ['run raft --plan "1s heal; 2s crash n9"', "'2s crash n9': there is no node n9"],
   ['run raft --plan p.txt --plan "2s heal"', 'either a file or lines'],
   ['run raft --plan 1s crash leader', 'put quotes around'],
+  ['run two-phase --servers a,b,follower', 'try follower-1'],
 ])('%s is refused with advice', async (line, advice) => {
   expect(await call(line)).toEqual({ code: 2, out: '', err: expect.stringContaining(advice) });
 });
@@ -92,7 +93,6 @@ test.each([
   ['3', '1s pause follower; 1s pause follower; 2s resume paused', ['up', 'up', 'paused'], []],
   ['2', '1s crash follower; 2s crash follower', ['up', 'down'], ['there is no follower node']],
   ['2', '1s restart crashed', ['up', 'up'], ['there is no crashed node']],
-  ['a,b,follower', '1s crash follower', ['up', 'up', 'down'], []],
 ])('with the servers %s, aliases are resolved in %s', async (servers, plan, statuses, reasons) => {
   const { out } = await call(`run two-phase --servers ${servers} --plan "${plan}" --json`);
   const { nodes, withoutEffect } = JSON.parse(out);
