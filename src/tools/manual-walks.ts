@@ -51,7 +51,7 @@ export async function followInstructions(page: Page, instructions: readonly Inst
   for (const [index, instruction] of instructions.entries()) {
     if (instruction.kind === 'stepUntil') await stepUntil(page, instruction.text);
     else if (instruction.kind === 'click')
-      await page.getByRole('button', { name: new RegExp(`^(node|client) ${instruction.node}\\b`) }).click();
+      await page.getByRole('toolbar').locator(`[data-key="node ${instruction.node}"]`).click();
     else {
       const isOnCard = instructions[index - 1]?.kind === 'click';
       const within = isOnCard ? page.getByRole('region', { name: 'Selected' }) : page.getByRole('main');
