@@ -120,7 +120,7 @@ const english: RaftStrings = {
     'empty-disk': `A server returns with an empty disk
       Server n2 forgets a committed write and then votes for n3, which never had it.`,
     'stuck-disk': `A leader’s disk gets stuck
-      n3 sends nothing while it waits for its disk, so it is replaced. ZAB’s leader would stay, and commit through its followers.`,
+      Server n3 sends nothing while it waits for its disk, so it is replaced. ZAB’s leader would stay, and commit through its followers.`,
     'different-members': `Servers disagree on the membership
       Server n3 thinks it is the whole cluster, so there are two leaders in the same term.`,
     'three-regions': `Three regions lose the leader’s site
