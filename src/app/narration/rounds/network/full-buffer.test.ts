@@ -15,7 +15,7 @@ const UNBOUNDED = ['bounded-buffers'];
 
 async function runFile(uncorrected: readonly string[], plan: readonly string[], flags = '', more = {}) {
   const settings = { electionTimeout: 1000, ...more };
-  const file = { consensusLab: 12, protocol: 'raft', uncorrected, plan, settings };
+  const file = { consensusLab: 16, protocol: 'raft', uncorrected, plan, settings };
   const files = { 'a.json': JSON.stringify(file) };
   const { out, err } = await commandLine(`run a.json --json ${flags}`, { plugins, files });
   return { ...JSON.parse(out), err };
