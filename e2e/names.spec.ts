@@ -14,7 +14,7 @@ const subjects = sample('visible names', plugins, {
 for (const { name: subject, load } of subjects) {
   test(`${subject}: the names of servers, messages and entries begin with their text`, async ({ lab, page }) => {
     await page.emulateMedia({ reducedMotion: 'reduce' });
-    await lab.open(`#/${subject}/${(await load()).scenarios[0]!.id}?view=lab`);
+    await lab.open(`#/${subject}/${(await load()).scenarios[0]!.id}`);
     await lab.settles();
     for (let round = 0; round < 8 && (await lab.canGoOn()); round++) {
       await lab.goOn();
