@@ -67,7 +67,7 @@ test.each(Object.entries({ raft, zab, multiPaxos, primaryBackup }))(
     const lines = `1ms crash ${scenario.servers.join()}\n2ms hold request c1 put x 5\n3ms hold request c1 get x`;
     const [client] = await figuresAtEnd(playedBranch(plugin, id, { plan: parsePlan(lines), until: 5 }), 864, 572);
     expect(client).toMatchObject({
-      name: 'client c1, waiting for put x 5, then get x',
+      name: ['client c1', 'waiting for put x 5', 'then get x'],
       card: { main: { text: 'write x = 5' }, status: 'awaiting leader' },
     });
   },
