@@ -22,7 +22,7 @@ const button = (page: Page, name: string) => page.getByRole('button', { name, ex
 const state = (page: Page) => bar(page).getByRole('status').first();
 /** The card of c1, once its broadcast has been acknowledged. */
 const answered = (page: Page, value: number) =>
-  page.getByRole('button', { name: /^client c1, .*idle/ }).filter({ hasText: `broadcast ${value}` });
+  page.getByRole('button', { name: /\bclient c1, .*idle/ }).filter({ hasText: `broadcast ${value}` });
 
 /** Disables prefetching, which takes seconds. */
 const withoutCaching = (page: Page) => page.route('**/parts', (route) => route.fulfill({ json: [] }));
@@ -36,7 +36,7 @@ async function open(page: Page): Promise<void> {
 
 /** Sends a broadcast from the client's menu. The dialog suggests the next value. */
 async function broadcast(page: Page, value: number): Promise<void> {
-  await page.getByRole('button', { name: /^client c1/ }).click({ button: 'right' });
+  await page.getByRole('button', { name: /\bclient c1/ }).click({ button: 'right' });
   await page.getByRole('menuitem', { name: /^n0/ }).click();
   await page.getByRole('dialog').getByRole('button', { name: 'Send' }).click();
   await expect(answered(page, value)).toBeVisible();

@@ -51,10 +51,10 @@ test('two leaders take different writes, which can be shared and undone', async 
   await expect(page).toHaveURL(new RegExp(`s=\\d+\\..*&t=${await lab.seq()}\\b`));
   await elsewhere(browser, async (other) => {
     await other.open(new URL(page.url()).hash);
-    await expect(other.page.getByRole('button', { name: /^client c2/ })).toBeVisible();
+    await expect(other.page.getByRole('button', { name: /\bclient c2/ })).toBeVisible();
   });
   await page.getByRole('button', { name: 'Undo' }).click();
-  await expect(page.getByRole('button', { name: /^client c2/ })).toHaveCount(0);
+  await expect(page.getByRole('button', { name: /\bclient c2/ })).toHaveCount(0);
 });
 
 test('the default write replaces the story’s, and commits although a server is down', async ({ lab, page }) => {
@@ -63,7 +63,7 @@ test('the default write replaces the story’s, and commits although a server is
   await lab.faults.getByRole('button', { name: 'Request' }).click();
   await page.getByRole('dialog').getByRole('button', { name: 'Send', exact: true }).click();
   await expect(lab.sentence).toContainText(/The lab holds.*requests are cancelled/);
-  await expect(page.getByRole('button', { name: /^client c1/ })).not.toHaveAttribute('data-hidden');
+  await expect(page.getByRole('button', { name: /\bclient c1/ })).not.toHaveAttribute('data-hidden');
   await goOnUntil(lab, lab.entry(/x = 2, committed/));
 });
 

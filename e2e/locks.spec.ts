@@ -92,9 +92,9 @@ test('the table of services is computed in the page, a cell opens its run and a 
   await page.getByRole('combobox', { name: 'Compare', exact: true }).selectOption('Redis lock');
   await expect(table.locator('thead th:nth-child(-n+3)')).toHaveText(['What happens', 'Redis lock', 'Redlock']);
   await table.getByRole('button', { name: 'Side by side: Redis lock and Redlock. The lock is free' }).click();
-  await expect(page.getByRole('button', { name: /^client c1, / })).toHaveCount(2);
+  await expect(page.getByRole('button', { name: /\bclient c1, / })).toHaveCount(2);
   await lab.playButton.click();
-  await expect(page.getByRole('button', { name: /^client c1, .*thinks it holds x/ })).toHaveCount(2);
+  await expect(page.getByRole('button', { name: /\bclient c1, .*thinks it holds x/ })).toHaveCount(2);
   await expect(lab.narration).toHaveAttribute('data-kind', 'ending');
   const charts = page.getByRole('figure', { name: 'Locks' });
   await expect(charts).toHaveCount(2);

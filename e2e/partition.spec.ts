@@ -83,7 +83,7 @@ test('clients can write to both sides after the leader is isolated', async ({ la
   await page.evaluate(() => window.lab.play());
   // Wait for the scenario's own command, because a client sends only one request at a time.
   await expect(lab.entry(/x = 1, committed/).first()).toBeVisible();
-  await expect(page.getByRole('button', { name: /^client c1/ })).not.toHaveAccessibleName(/waiting/);
+  await expect(page.getByRole('button', { name: /\bclient c1/ })).not.toHaveAccessibleName(/waiting/);
   // The isolated leader soon steps down, so the run waits until the write is on its way.
   await page.evaluate(() => window.lab.pause());
   const old = /^(n\d)/.exec((await lab.leader.getAttribute('aria-label'))!)![1]!;
@@ -102,7 +102,7 @@ test('clients can write to both sides after the leader is isolated', async ({ la
 
 test('a client shows its queued requests, and its menu chooses the server to contact', async ({ lab, page }) => {
   await lab.openAt(150);
-  const client = page.getByRole('button', { name: /^client c1/ });
+  const client = page.getByRole('button', { name: /\bclient c1/ });
   await lab.press('1', 'c'); // Crash the client's server, so that it waits.
   for (const server of ['n2', 'n3']) {
     await client.click({ button: 'right' });

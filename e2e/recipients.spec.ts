@@ -115,7 +115,7 @@ test.describe('on a phone', () => {
     await lab.openRun({ length: 150 });
     await button(lab, 'Partition').tap();
     const { x, y, width, height } = (await lab.cluster.boundingBox())!;
-    await lab.cluster.getByRole('button', { name: /^(node|client) c1/ }).hover();
+    await lab.cluster.getByRole('button', { name: /\bclient c1/ }).hover();
     await page.mouse.down();
     await page.mouse.move(x + width * 0.55, y + height - 4, { steps: 8 });
     await page.mouse.up();
