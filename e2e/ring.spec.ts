@@ -107,8 +107,9 @@ test('if every server is a member, one can leave from its card and be added agai
   await expect(addButton(lab)).toHaveAttribute('aria-disabled', 'false');
 });
 
-test('other subjects do not offer to add a server', async ({ lab }) => {
-  await lab.openAt(10);
+test('a subject with fixed members does not offer to add a server', async ({ lab }) => {
+  await lab.open('#/zab/surviving-proposal');
+  await lab.settles();
   await expect(lab.faults).toBeVisible();
   await expect(addButton(lab)).toHaveCount(0);
 });
