@@ -10,7 +10,7 @@ import { THREE_REGIONS } from '#testing/subjects/sites.ts';
 import { findings } from './axe.ts';
 import { expect, test } from './lab.ts';
 
-test.use({ contextOptions: { reducedMotion: 'reduce' }, permissions: ['clipboard-read', 'clipboard-write'] });
+test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
 const summaryOf = (page: Page) => page.getByRole('main', { name: 'Summary' });
 const headlineOf = (page: Page) => summaryOf(page).getByRole('heading');
@@ -26,6 +26,7 @@ async function incident(): Promise<string> {
 }
 
 test('a run’s summary can be copied, saved and reloaded, and a row leads to its moment', async ({ lab, page }) => {
+  await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
   await lab.open(await incident());
   await lab.fromMenu('menuitem', 'Summary');
   await expect(headlineOf(page)).toHaveText(/^Writes stopped for 1\.\d s\.$/);

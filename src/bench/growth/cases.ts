@@ -102,6 +102,7 @@ const OTHER_COMMANDS: readonly Row[] = [
   ['explore/states', 10_000, (n) => command(`explore raft --timeouts 3 --crashes 2 --states ${n}`, {}, 4)],
   ['fuzz/seeds', 10, (n) => command(`fuzz paxos --seeds ${n} --workers 1`)],
   ['fuzz/plan', 20, (n) => command('fuzz two-phase --seeds 2 --workers 1 --plan plan', { plan: PLANS.keys(n) })],
+  ['survive/seeds', 10, (n) => command(`survive raft --seeds ${n}`)],
   ['place/keys', 10_000, (n) => command('place ring --nodes 20 --replicas 3 --keys keys', { keys: keyList(n) })],
   ['place/nodes', 200, (n) => command(`place ketama --nodes ${n} --replicas 3 --keys keys`, { keys: keyList(100) })],
   ['move/keys', 10_000, (n) => command('move ring --from 20 --to 30 --keys keys', { keys: keyList(n) })],
@@ -145,7 +146,7 @@ const STALE = { servers: 3, clients: 2, settings: { reads: 'local' } };
 const LIBRARY: readonly Row[] = [
   ['lib.run/overwrites', 200, (n) => library((lab) => lab.run('raft', { servers: 3, plan: PLANS.overwrites(n) }))],
   ['lib.run/failing', 100, (n) => library((lab) => lab.run('raft', { ...STALE, plan: staleRead(n) }), false)],
-  ...(['replay', 'rounds', 'ask', 'link'] as const).map((name): Row => [
+  ...(['replay', 'rounds', 'summary', 'ask', 'link'] as const).map((name): Row => [
     `lib.${name}/partitions`,
     50,
     async (n) => {
@@ -161,6 +162,7 @@ const LIBRARY: readonly Row[] = [
       return library((lab) => lab.shrink(run!), false);
     },
   ],
+  ['lib.survive/seeds', 10, (seeds) => library((lab) => lab.survive('raft', { seeds }))],
   ['lib.measure/rate', 300, (rate) => library((lab) => lab.measure('store', { rate, duration: 2_000 }))],
   ['lib.sweep/seeds', 2, (seeds) => library((lab) => lab.sweep('balancer', { seeds, duration: 5_000 }))],
   [

@@ -19,6 +19,7 @@ test('an old recording is measured with the current code, and the link of an old
   expect(await uncorrectedOf('run.json')).toBeUndefined();
   expect(await uncorrectedOf(`#${fragment}`)).toBeUndefined();
   expect(await uncorrectedOf(`#${fragment}&from=0&for=500`)).toEqual([
+    'log-unknown-server',
     'serve-queue-after-pause',
     'choose-ready-client',
   ]);

@@ -4,7 +4,7 @@ import { ifCurrent } from '#model/strings/en-phrases.ts';
 import type { MultiPaxosRule } from '#protocols/multi-paxos/node/rules.ts';
 import { ballotLabel } from '#protocols/shared/ballots/node/ballot.ts';
 import { list } from '#protocols/shared/kit/strings/en-phrases.ts';
-import { inBallot } from '#protocols/shared/ballots/strings/en-phrases.ts';
+import { inBallot } from '#protocols/shared/kit/strings/en-ballot-phrases.ts';
 import { propertyTexts, noteTexts } from '#protocols/shared/kit/strings/texts.ts';
 import type { PropertyParams } from '#protocols/multi-paxos/verify/properties.ts';
 import type { NoteParams } from '#protocols/multi-paxos/node/notes.ts';

@@ -2,7 +2,7 @@
 import type { PaxosRule } from '#protocols/paxos/node/rules.ts';
 import { ballotLabel, roundOf } from '#protocols/shared/ballots/node/ballot.ts';
 import { list } from '#protocols/shared/kit/strings/en-phrases.ts';
-import { inBallot } from '#protocols/shared/ballots/strings/en-phrases.ts';
+import { inBallot } from '#protocols/shared/kit/strings/en-ballot-phrases.ts';
 import { propertyTexts, noteTexts } from '#protocols/shared/kit/strings/texts.ts';
 import type { PropertyParams } from '#protocols/paxos/verify/properties.ts';
 import type { NoteParams } from '#protocols/paxos/node/notes.ts';

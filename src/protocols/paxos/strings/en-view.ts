@@ -7,7 +7,7 @@ import type { rolesOf } from '#protocols/paxos/node/roles.ts';
 import type { MessageOf } from '#protocols/paxos/node/state.ts';
 import { ballotLabel, type Ballot } from '#protocols/shared/ballots/node/ballot.ts';
 import { list } from '#protocols/shared/kit/strings/en-phrases.ts';
-import { inBallot } from '#protocols/shared/ballots/strings/en-phrases.ts';
+import { inBallot } from '#protocols/shared/kit/strings/en-ballot-phrases.ts';
 import { asTyped } from '#protocols/shared/kit/strings/texts.ts';
 
 const STATES = {

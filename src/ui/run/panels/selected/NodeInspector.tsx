@@ -9,8 +9,6 @@ import { measureStrings } from '#ui/shared/format/strings/en.ts';
 import { useNow } from '#ui/run/now.ts';
 import { drawerStrings } from '#ui/run/panels/strings/drawers.ts';
 import { LineLink } from '#ui/run/LineLink.tsx';
-import { diskName } from '#ui/run/stage/names.ts';
-import { stageStrings } from '#ui/run/stage/strings/en.ts';
 import { markChanges } from './changed.ts';
 import { RawState, ReadableFields } from './InWords.tsx';
 import { Fields, Group, Pair, Pairs } from './Parts.tsx';
@@ -20,7 +18,6 @@ export function NodeInspector({ node }: { readonly node: NodeId }) {
   const { selected } = useStrings(drawerStrings);
   const { duration } = useStrings(measureStrings);
   const { process } = useStrings(attachedStrings);
-  const stage = useStrings(stageStrings);
   const { world, was, branch } = useNow();
   const view = useView();
   const record = world.nodes[node];
@@ -42,7 +39,6 @@ export function NodeInspector({ node }: { readonly node: NodeId }) {
         </Group>
       </>
     );
-  const slowDisk = diskName(stage, record);
   const on = (place: 'disk' | 'memory') => fields.filter((field) => field.on === place);
   return (
     <>
@@ -56,7 +52,6 @@ export function NodeInspector({ node }: { readonly node: NodeId }) {
       <RawState>
         <Group title={selected.disk}>
           {on('disk').length > 0 ? <Fields fields={on('disk')} /> : <p className={styles.soft}>{selected.noFields}</p>}
-          {slowDisk !== null && <p className={styles.unsynced}>{slowDisk}</p>}
           {record.unsynced.length > 0 && <p className={styles.unsynced}>{selected.unsynced(record.unsynced.length)}</p>}
         </Group>
         <Group title={selected.memory}>
