@@ -46,7 +46,7 @@ export class PageTexts extends SeenTexts {
       for (const name of ATTRIBUTES)
         if (element.hasAttribute(name))
           this.see(
-            element.getAttribute(name)!,
+            name === 'aria-label' ? nameAfterVisibleText(element) : element.getAttribute(name)!,
             element.matches('textarea') && name === 'placeholder' && element.matches('[wrap=off]') ? 'textarea' : name,
           );
     const texts = document.createTreeWalker(node, NodeFilter.SHOW_TEXT);
@@ -69,6 +69,13 @@ export class PageTexts extends SeenTexts {
     const whole = parents.find((node) => node != null && isWhole(node.textContent!)) ?? text;
     this.see(whole.textContent!, (parent.closest('code, pre') ?? parent).tagName.toLowerCase());
   }
+}
+
+/** A cell's name begins with its visible text, which is checked where it is shown. */
+function nameAfterVisibleText(element: Element): string {
+  const name = element.getAttribute('aria-label')!;
+  const [first, ...rest] = name.split('; ');
+  return first!.replaceAll(' ', '') === element.textContent.replaceAll(' ', '') ? rest.join('; ') : name;
 }
 
 function isWhole(text: string): boolean {
