@@ -24,6 +24,7 @@ test.each([
   ['a comparison’s link names the story of an edited run', 'paxos/ballot-reuse editStep:47 compare:27 link'],
   ['a reader’s reload at the start of a handout stays there', 'raft/new-leader remark receive:1 reload'],
   ['Back returns from an opened draft to the work before it', 'paxos/ballot-reuse remark draft remark historyBack'],
+  ['Back after a fresh start returns to the work with its Redo', 'ring/strict-refuses size:2 undo restart historyBack'],
   [
     'a step on a site survives layouts, sizes and a link',
     'raft/new-leader layout end site:1 layout:3 sizes:7 link layout:5 reload undo:1',
