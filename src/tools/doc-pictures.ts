@@ -178,6 +178,16 @@ async function openPlacement(page: Page): Promise<void> {
   await page.getByRole('region', { name: 'Keys that change owner' }).waitFor();
 }
 
+/** Follows the steps of "Plan a cluster". */
+async function planCluster(page: Page): Promise<void> {
+  await openRun(page, '/raft/election-and-write');
+  await press(page, '3 servers');
+  await page.getByRole('menuitem', { name: 'Your own cluster…' }).click();
+  await page.getByRole('combobox', { name: 'Timeouts' }).selectOption('Like etcd');
+  await press(page, 'What does it survive?');
+  await page.getByRole('heading', { name: 'Survives the loss of any site.' }).waitFor();
+}
+
 async function followWalk(page: Page, name: string): Promise<void> {
   const { address, instructions } = readWalk(name);
   await openRun(page, address.slice(1));
@@ -197,6 +207,7 @@ const PICTURES: { readonly [file: string]: (page: Page) => Promise<Uint8Array> }
   'paused-holder.png': screenshotAfter(pauseHolder, { width: 1_200, height: 750 }),
   'store.png': screenshotAfter(openStore, { width: 1_200, height: 800 }),
   'code.png': screenshotAfter(openCode, { width: 1_366, height: 650 }),
+  'survival.png': screenshotAfter(planCluster, { width: 1_200, height: 690 }),
   'placement.png': screenshotAfter(openPlacement, { width: 1_200, height: 750 }),
   ...Object.fromEntries(
     PAGES_WITH_WALKS.map((name) => [`${name}.png`, screenshotAfter((page) => followWalk(page, name), WALK_WINDOW)]),

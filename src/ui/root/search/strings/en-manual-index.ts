@@ -3,6 +3,7 @@
  * which a newcomer does not know yet.
  */
 export const manualIndex: { readonly [id: string]: string } = {
+  'docs:plan-a-cluster': 'how many servers or regions do I need, failover time, write latency across data centres',
   'docs:guide': 'timeline, share a run, step through a run, crash a server, draw a partition, how to use the lab',
   'docs:guide#partition-the-network': 'draw a line to isolate the leader, split the cluster in two',
   'docs:guide#the-run-screen': 'parts of the screen, buttons, panels, meaning of the colours, colors, symbols, legend',

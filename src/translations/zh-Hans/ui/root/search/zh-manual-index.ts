@@ -1,5 +1,6 @@
 /** The manual's index in everyday Chinese. */
 export const manualIndex = {
+  'docs:plan-a-cluster': '规划集群, 需要几台服务器或几个区域, 故障切换时间, 跨数据中心的写入延迟',
   'docs:guide': '使用说明, 时间线, 分享运行, 单步执行',
   'docs:guide#partition-the-network': '画线隔离 Leader',
   'docs:guide#the-run-screen': '界面的各个部分, 按钮, 面板, 颜色的含义, 图例',
