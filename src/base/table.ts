@@ -1,7 +1,7 @@
 /**
  * Immutable tables for keys that are generated at run time and rarely recur, such as the names of transactions and
- * their timers. With ordinary objects the engine creates a hidden class for each set of keys, which costs more than the
- * update itself (3.4 µs per update instead of 1.4 in Node 20). Objects without a prototype avoid that.
+ * their timers. With ordinary objects the engine creates a hidden class for each set of keys, which costs about as much as
+ * the update itself. Objects without a prototype avoid that.
  */
 export type Table<T> = { readonly [key: string]: T };
 

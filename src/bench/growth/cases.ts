@@ -29,6 +29,16 @@ type Shape = keyof typeof PLANS;
 
 const SHAPES = Object.keys(PLANS) as readonly Shape[];
 const RUN = '--servers 3 --plan plan';
+const IN_SITES = '--servers "A: a1 a2; B: b1 b2; C: d1" --round-trips 10ms --plan plan';
+const SLOW_DISKS = inTurn(
+  300,
+  'slow disk n1 50ms',
+  'write x = $',
+  'slow disk n1 stuck',
+  'write x = $',
+  'slow disk n1 off',
+);
+const MEMBER_CHANGES = inTurn(300, 'request c1 add n4', 'write x = $', 'request c1 remove n4');
 const STALE_RUN = `run raft ${RUN} --clients 2 --set reads=local`;
 
 /** The shapes of plan for each subject that stores keys. The others share most of their code with one that has all. */
@@ -75,6 +85,11 @@ const RUNS: readonly Row[] = [
   runRow('balancer/requests', 200, inTurn(50, 'request c1 get /k$'), '--plan plan'),
   runRow('store/requests', 30, inTurn(50, 'request c1 post /k$'), '--plan plan'),
   runRow('file-store/uploads', 30, inTurn(500, ...UPLOADS), '--plan plan'),
+  runRow('raft/sites', 100, inTurn(600, 'write x = $', 'crash A', 'restart A', 'isolate B', 'reconnect B'), IN_SITES),
+  runRow('raft/slow-disks', 100, SLOW_DISKS),
+  runRow('zab/slow-disks', 100, SLOW_DISKS),
+  runRow('raft/members', 100, (n) => `500ms server n4 at n1\n${MEMBER_CHANGES(n)}`),
+  runRow('raft/summary', 100, PLANS.crashes, `${RUN} --summary`),
   runRow('raft/rounds', 50, PLANS.crashes, `${RUN} --rounds --json`),
   runRow('two-phase/rounds', 100, PLANS.overwrites, `${RUN} --rounds --json`),
   ['run/raft/failing', 100, (n) => command(STALE_RUN, { plan: staleRead(n) }, 1)],
