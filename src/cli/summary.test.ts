@@ -25,7 +25,7 @@ test('an incident has a row for each period, and replays with the same summary',
     | 20.0 s | 21.2 s | iad-1 is paused | none | **Stopped for 1.2 s** | c1 waited 1.5 s |
     | 21.2 s | 30.0 s | fra-1 is elected | fra-1 | Possible | 75 ms through dub-1 |
 
-    Raft · Frankfurt 2, Dublin 2, Virginia 1 · timeout 1 s. These are simulated times.
+    Raft · Frankfurt 2, Dublin 2, Virginia 1 · timeout 1 s · round trips Frankfurt–Dublin 25 ms, Frankfurt–Virginia 90 ms, Dublin–Virginia 70 ms. These are simulated times.
     "
   `);
   const files = { 'run.lab.json': (await call(`${INCIDENT} --save -`)).out };

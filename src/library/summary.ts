@@ -1,6 +1,6 @@
 /** Summarises a run's outages and write times, for the command line and the library. */
 import { describeCause } from '#app/play/summary/causes.ts';
-import { describeCluster } from '#app/play/summary/cluster-text.ts';
+import { describeAssumptions } from '#app/play/summary/cluster-text.ts';
 import { describeRun, isServed, summaryMarkdown } from '#app/play/summary/run-summary.ts';
 import { printRemark, type SavedRemark } from '#app/share/remark-lines.ts';
 import { findsLostWrites } from '#checks/lost-writes.ts';
@@ -39,7 +39,7 @@ export function summariseTrace(
   });
   const markdown = summaryMarkdown(
     summary,
-    describeCluster(plugin, scenario, LANGUAGE),
+    describeAssumptions(plugin, scenario, LANGUAGE),
     remarks.map(printRemark),
     LANGUAGE,
   );

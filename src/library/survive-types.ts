@@ -32,6 +32,19 @@ export interface SurviveResult {
   readonly headline: string;
   /** False if writes stop for good or never settle in any cell, or if no server can lead. */
   readonly survives: boolean;
+  /**
+   * How many servers can be down at once, according to the protocol's quorum. It is null if the runs show that a quorum
+   * is not enough, as when the timeouts are too short for the distances.
+   */
+  readonly margin: {
+    /** The servers that count towards a quorum. */
+    readonly voters: readonly string[];
+    readonly quorum: number;
+    /** How many voters can be down at once. */
+    readonly canFail: number;
+    /** The sites that have voters and can be lost, and how many more voters can then fail. */
+    readonly afterSiteLoss: readonly { readonly site: string; readonly canFail: number }[];
+  } | null;
   /** The client whose writes are timed. */
   readonly client: string;
   readonly seeds: number;

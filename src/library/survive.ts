@@ -20,6 +20,7 @@ export async function publishSurvey(plugin: ProtocolPlugin, survey: Survey): Pro
   return {
     headline: describeSurvey(survey, LANGUAGE).headline,
     survives: survivesAll(survey),
+    margin: survey.margin ?? null,
     client: survey.cluster.clients[0]!,
     seeds: survey.seeds,
     cells: await Promise.all(survey.cells.map((cell) => publishCell(plugin, cell))),

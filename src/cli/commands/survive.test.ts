@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { decodeLink } from '#app/share/codec.ts';
 import { findPeriods } from '#checks/summary/periods.ts';
 import { lengthOf } from '#checks/summary/waits.ts';
+import { roughDuration } from '#base/english.ts';
 import { sum } from '#base/numbers.ts';
 import { replay } from '#kernel/replay.ts';
 import { survive, type SurviveResult } from '#library/index.ts';
@@ -54,8 +55,27 @@ test('three regions survive any site, and write times follow the distances', asy
   expect(cellOf(result, 'Frankfurt goes down', 'Frankfurt').outageMs!.median).toBeGreaterThan(900);
   expect(cellOf(result, 'The leader’s disk gets stuck', 'Dublin').outageMs!.median).toBeGreaterThan(900);
   expect(cellOf(result, 'Frankfurt is cut off', 'Dublin')).toMatchObject({ verdict: 'no-client', writeMs: null });
-  expect(result.markdown).toMatch(/for about [\d.]+ s.*simulated times/s);
   expect(result.markdown).not.toContain('up to');
+});
+
+test('the text says what its figures measure, and what the table assumes', async () => {
+  const { cells, markdown } = await survive('zab', { ...THREE_REGIONS, seeds: 3 });
+  const healthy = cells.filter(({ kind }) => kind === 'none').flatMap(({ writeMs }) => Object.values(writeMs!));
+  const [slowest] = cells.toSorted((a, b) => b.outageMs!.median - a.outageMs!.median);
+  const lines = markdown.split('\n');
+  expect(lines[0]).toContain(
+    `With no failure, a write from Frankfurt takes ${Math.min(...healthy)} to ${Math.max(...healthy)} ms`,
+  );
+  expect(lines[0]!.toLowerCase()).toContain(
+    `if ${slowest!.failure.toLowerCase()}, with a median outage of about ${roughDuration(slowest!.outageMs!.median)}.`,
+  );
+  expect(markdown).toMatch(
+    /^\| Frankfurt is cut off \| [\d.]+ s.* · c1 is cut off \| c1 is cut off \| c1 is cut off \|$/m,
+  );
+  expect(lines.at(-1)).toMatch(
+    /round trips Frankfurt–Dublin 25 ms, Frankfurt–Virginia 90 ms, Dublin–Virginia 70 ms\..*simulated times.*clients stay up/,
+  );
+  expect((await survive('raft', { servers: 3, seeds: 1 })).markdown).toContain('one-way latency 8–20 ms.');
 });
 
 test('ZAB notices a crash at once and a lost site late, and writes past a stuck disk', async () => {

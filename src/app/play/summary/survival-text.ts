@@ -5,7 +5,7 @@ import type { Failure } from '#checks/survival/failures.ts';
 import { hasFailed, type Cell, type Survey } from '#checks/survival/survey.ts';
 import type { Language } from '#model/language.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
-import { describeCluster } from './cluster-text.ts';
+import { describeAssumptions } from './cluster-text.ts';
 import { bold, escapeMarkdown, markdownTable } from './markdown.ts';
 import { survivalStrings } from './strings/en-survival.ts';
 
@@ -22,18 +22,44 @@ function namedFailures(failed: readonly Cell[]): readonly Failure[] {
   return [...new Set((lostSites.length > 0 && !isAnyServer ? lostSites : [first!]).map(({ failure }) => failure))];
 }
 
-export function describeSurvey({ cluster, cells, failures, leaderSites }: Survey, language: Language): SurvivalText {
+/** Of the sites that can be lost, it names those that leave the smallest margin. */
+function describeMargin({ cluster, leaderSites, margin }: Survey, language: Language): readonly string[] {
+  if (!margin) return [];
+  const strings = survivalStrings[language].margin;
+  const { voters, quorum, canFail, afterSiteLoss } = margin;
+  const hasNonVoters = voters.length < cluster.servers.length;
+  const atOnce = strings.atOnce(quorum, voters.length, canFail, hasNonVoters);
+  if (afterSiteLoss.length === 0) return [atOnce];
+  const fewest = Math.min(...afterSiteLoss.map((loss) => loss.canFail));
+  const sites = afterSiteLoss.filter((loss) => loss.canFail === fewest).map(({ site }) => site);
+  return [atOnce, strings.afterSiteLoss(sites.length === leaderSites.length ? null : sites, fewest, hasNonVoters)];
+}
+
+function describeWriteTime({ cluster, cells }: Survey, language: Language): readonly string[] {
+  const times = cells.flatMap(({ failure, writeMs }) =>
+    failure.kind === 'none' && writeMs !== null ? [writeMs.min, writeMs.max] : [],
+  );
+  if (times.length === 0) return [];
+  const site = cluster.sites?.of[cluster.clients[0]!] ?? null;
+  return [survivalStrings[language].details.writeTime(site, Math.min(...times), Math.max(...times))];
+}
+
+function describeOutages({ cells }: Survey, language: Language): readonly string[] {
+  const outages = cells.flatMap(({ failure, outageMs }) => (outageMs === null ? [] : { failure, ...outageMs }));
+  const [slowest] = outages.toSorted((a, b) => b.median - a.median);
+  if (slowest === undefined || slowest.median === 0) return [];
+  const worstMs = Math.max(...outages.map(({ worst }) => worst));
+  return [survivalStrings[language].details.outage(slowest.failure, slowest.median, worstMs)];
+}
+
+export function describeSurvey(survey: Survey, language: Language): SurvivalText {
+  const { cells, failures, leaderSites } = survey;
   const { headline, details } = survivalStrings[language];
   if (cells.every(({ verdict }) => verdict === 'cannot-lead'))
     return { headline: headline.noLeader, details: details.timeoutsTooShort };
-  const times = cells.flatMap(({ writeMs }) => (writeMs === null ? [] : [writeMs.min, writeMs.max]));
-  const outages = cells.flatMap(({ outageMs }) => (outageMs !== null && outageMs.median > 0 ? outageMs : []));
-  const site = cluster.sites?.of[cluster.clients[0]!] ?? null;
-  const longest = (figure: 'median' | 'worst'): number => Math.max(...outages.map((outage) => outage[figure]));
-  const figures = [
-    ...(times.length === 0 ? [] : [details.writeTime(site, Math.min(...times), Math.max(...times))]),
-    ...(outages.length === 0 ? [] : [details.outage(longest('median'), longest('worst'))]),
-  ];
+  const figures = [describeMargin, describeWriteTime, describeOutages].flatMap((describe) =>
+    describe(survey, language),
+  );
   const failed = failures.flatMap((failure) => cells.filter((cell) => cell.failure === failure && hasFailed(cell)));
   if (failed.length === 0)
     return {
@@ -62,16 +88,24 @@ export function describeCell({ cluster }: Survey, { verdict, outageMs, writeMs }
   if (verdict !== 'survives' && verdict !== 'no-client') return { outage: strings[verdict], worst: null, write: null };
   const { median, worst } = outageMs!;
   const range = writeMs && [...new Set([writeMs.min, writeMs.max])].join('–');
+  const write = range === null ? strings.noClient(cluster.clients[0]!) : `${range} ms`;
+  // An outage of "none" would suggest that the client can write.
+  if (verdict === 'no-client' && worst === 0) return { outage: write, worst: null, write: null };
   return {
     outage: median === 0 ? strings.noOutage : roughDuration(median),
     worst: roughDuration(worst) === roughDuration(median) ? null : strings.worst(worst),
-    write: range === null ? strings.noClient(cluster.clients[0]!) : `${range} ms`,
+    write,
   };
+}
+
+export function describeMethod({ seeds, leaderSites }: Survey, language: Language): string {
+  const { method, clientsOfSites } = survivalStrings[language];
+  return joinSentences([method(seeds), ...(leaderSites[0] === null ? [] : [clientsOfSites])]);
 }
 
 export function surveyMarkdown(plugin: ProtocolPlugin, survey: Survey, language: Language): string {
   const strings = survivalStrings[language];
-  const { failures, leaderSites, cells, seeds } = survey;
+  const { failures, leaderSites, cells } = survey;
   const { headline, details } = describeSurvey(survey, language);
   const hasSites = leaderSites[0] !== null;
   const print = (cell: Cell): readonly string[] => {
@@ -92,9 +126,9 @@ export function surveyMarkdown(plugin: ProtocolPlugin, survey: Survey, language:
     `${bold(headline)} ${escapeMarkdown(details)}`,
     markdownTable([headings.failure, ...columns].map(escapeMarkdown), rows),
     joinSentences([
-      withFullStop(escapeMarkdown(describeCluster(plugin, survey.cluster, language))),
+      withFullStop(escapeMarkdown(describeAssumptions(plugin, survey.cluster, language))),
       ...(hasSites ? [strings.legend] : []),
-      strings.method(seeds),
+      describeMethod(survey, language),
     ]),
   ].join('\n\n');
 }

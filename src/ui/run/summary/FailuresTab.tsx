@@ -9,7 +9,7 @@ import {
   type Failure,
   type Survey,
 } from '#app/play/summary/fill-survey.ts';
-import { describeCell, describeSurvey, surveyMarkdown } from '#app/play/summary/survival-text.ts';
+import { describeCell, describeMethod, describeSurvey, surveyMarkdown } from '#app/play/summary/survival-text.ts';
 import { survivalStrings } from '#app/play/summary/strings/en-survival.ts';
 import { joinSentences, withFullStop } from '#base/prose.ts';
 import { useMedia } from '#ui/shared/hooks/use-media.ts';
@@ -26,7 +26,6 @@ const COLUMN_PX = 230;
 
 export function FailuresTab() {
   const strings = useStrings(summaryViewStrings);
-  const { method } = useStrings(survivalStrings);
   const { branch, language } = useLabState(({ branch, language }) => ({ branch, language }));
   const survey = useSurvey(branch.plugin, branch.scenario);
   const finished = survey?.isComplete ? survey : null;
@@ -44,7 +43,9 @@ export function FailuresTab() {
         <p className={styles.details}>{details}</p>
       </div>
       {survey !== null && <FailureTable survey={survey} />}
-      {survey !== null && <p className={styles.footnote}>{joinSentences([method(survey.seeds), strings.clickCell])}</p>}
+      {survey !== null && (
+        <p className={styles.footnote}>{joinSentences([describeMethod(survey, language), strings.clickCell])}</p>
+      )}
     </>
   );
 }
@@ -112,11 +113,11 @@ function FailureTable({ survey }: { readonly survey: Survey }) {
 
 function Result({ survey, cell }: { readonly survey: Survey; readonly cell: Cell }) {
   const language = useLabState((state) => state.language);
-  const open = useOpenRun(cell);
+  const open = useOpenRun(survey, cell);
   const { outage, worst, write } = describeCell(survey, cell, language);
   const { traces, outageMs, verdict } = cell;
   if (traces === null) return <span className={styles.cell}>{outage}</span>;
-  const isQuiet = outageMs?.median === 0;
+  const isQuiet = verdict === 'survives' && outageMs!.median === 0;
   return (
     <span className={styles.cell} data-tone={hasFailed(cell) ? 'fails' : isQuiet ? 'quiet' : 'pauses'}>
       <button type="button" className={styles.median} onClick={() => open(traces.median)}>
@@ -136,7 +137,7 @@ function Result({ survey, cell }: { readonly survey: Survey; readonly cell: Cell
 }
 
 /** Opens a run just before its failure, with its figures above it. */
-function useOpenRun(cell: Cell): (run: CellRun) => void {
+function useOpenRun({ cluster }: Survey, cell: Cell): (run: CellRun) => void {
   const lab = useLab();
   const { about } = useStrings(summaryViewStrings);
   const survival = useStrings(survivalStrings);
@@ -147,6 +148,7 @@ function useOpenRun(cell: Cell): (run: CellRun) => void {
       about.failure(survival.failure(failure), leaderIn),
       isServed ? about.outage(outageMs) : withFullStop(survival.cell[verdict]),
       ...(writeMs === null ? [] : [about.writeTime(writeMs)]),
+      ...(isServed && writeMs === null ? [withFullStop(survival.cell.noClient(cluster.clients[0]!))] : []),
     ];
     const shared = { trace, position: failsAfter, checksum: null, about: joinSentences(sentences) };
     void lab.openShared(lab.store.getState().plugin, shared, null);

@@ -1,7 +1,7 @@
 /** This run: a headline, a picture, and one row per period. */
 import { ChevronDown, ChevronRight, Download } from 'lucide-react';
 import { useState } from 'react';
-import { describeCluster } from '#app/play/summary/cluster-text.ts';
+import { describeAssumptions } from '#app/play/summary/cluster-text.ts';
 import { describeRow, summaryMarkdown, type SummaryRow } from '#app/play/summary/run-summary.ts';
 import { summaryStrings } from '#app/play/summary/strings/en.ts';
 import { epochColour } from '#app/plugins/epoch-colours.ts';
@@ -24,7 +24,7 @@ export function RunTab() {
   const { content, remarks } = useRunSummary();
   const { summary } = content;
   const markdown = (): string =>
-    summaryMarkdown(summary, describeCluster(plugin, scenario, language), remarks.map(printRemark), language);
+    summaryMarkdown(summary, describeAssumptions(plugin, scenario, language), remarks.map(printRemark), language);
   const save = async (): Promise<void> => {
     const { savePicture } = await import('./save-picture.ts');
     await savePicture(content, joinSentences([summary.headline, summary.details]), `${scenario.protocol}-summary.png`);

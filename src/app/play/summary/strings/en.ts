@@ -34,6 +34,10 @@ const en = {
   cluster: {
     servers: (count: number) => quantity(count, 'server'),
     timeout: (ms: Millis) => `timeout ${roughDuration(ms)}`,
+    /** Each is written as `Frankfurt–Dublin 25 ms`. */
+    roundTrips: (pairs: readonly string[]) =>
+      `${pairs.length === 1 ? 'round trip' : 'round trips'} ${pairs.join(', ')}`,
+    latency: (range: string) => `one-way latency ${range} ms`,
   },
   headings: {
     from: 'From',

@@ -17,7 +17,12 @@ export const table = translate<typeof summaryStrings>('summary', {
     lost: (count) => (count === 0 ? '已确认的写入都没有丢失。' : zh`有 ${count} 个已确认的写入丢失了。`),
     violated: '这次运行违反了性质。',
   },
-  cluster: { servers: (count) => zh`${count} 个节点`, timeout: (ms) => zh`超时 ${roughDuration(ms)}` },
+  cluster: {
+    servers: (count) => zh`${count} 个节点`,
+    timeout: (ms) => zh`超时 ${roughDuration(ms)}`,
+    roundTrips: (pairs) => zh`往返时间 ${pairs.join('、')}`,
+    latency: (range) => zh`单向延迟 ${range} ms`,
+  },
   headings: { from: '开始', to: '结束', cause: '发生了什么', leader: 'Leader', writes: '写入', writeTime: '写入耗时' },
   causes: {
     start: '集群启动',

@@ -34,9 +34,23 @@ export const table = translate<typeof survivalStrings>('survival', {
     otherFailures: (count) => zh`另有 ${count} 种故障也会让写入中断。`,
     timeoutsTooShort: '请试试更长的超时时间。',
     writeTime: (site, minMs, maxMs) =>
-      zh`${site === null ? '' : zh`来自 ${site} 的`}写入耗时 ${minMs === maxMs ? minMs : `${minMs} 至 ${maxMs}`} ms。`,
-    outage: (medianMs, worstMs) =>
-      zh`失去 Leader 会让写入中断约 ${roughDuration(medianMs)}，最差的一次运行为 ${roughDuration(worstMs)}。`,
+      zh`没有故障时，${site === null ? '' : zh`来自 ${site} 的`}写入耗时 ${minMs === maxMs ? `${minMs} ms` : `${minMs} 至 ${maxMs} ms，取决于 Leader 的位置`}。`,
+    outage: (slowest, medianMs, worstMs) =>
+      zh`${clauseOf(slowest)}时恢复最慢，中断时长的中位数约为 ${roughDuration(medianMs)}。所有故障中最差的一次运行为 ${roughDuration(worstMs)}。`,
+  },
+  margin: {
+    atOnce: (quorum, voters, canFail, hasNonVoters) => {
+      const noun = hasNonVoters ? '投票成员' : '节点';
+      const size = zh`${2 * quorum > voters ? '多数派' : 'Quorum'}是 ${voters} 个${noun}中的 ${quorum} 个`;
+      if (canFail === 0) return zh`${size}，因此任何${noun}都不能宕机。`;
+      if (canFail === 1) return zh`${size}，因此同一时间只能有 1 个${noun}宕机。`;
+      return zh`${size}，因此任意 ${canFail} 个${noun}可以同时宕机。`;
+    },
+    afterSiteLoss: (sites, canFail, hasNonVoters) => {
+      const noun = hasNonVoters ? '投票成员' : '节点';
+      const others = canFail === 0 ? zh`其他${noun}都不能再出故障` : zh`还可以再有 ${canFail} 个${noun}出故障`;
+      return zh`${sites === null ? '一个站点' : joinList(sites, '或')}宕机期间，${others}。`;
+    },
   },
   headings: {
     failure: '故障',
@@ -54,5 +68,6 @@ export const table = translate<typeof survivalStrings>('survival', {
     'cannot-lead': '无法担任 Leader',
   },
   method: (seeds) => zh`以上是模拟时间，不含客户端的重试。中断时长是 ${seeds} 次运行的中位数。`,
+  clientsOfSites: '站点宕机时，其客户端仍在运行；站点被隔离时，其客户端也一同被隔离。',
   legend: '每个单元格先给出中断时长，再给出之后的写入耗时。',
 });
