@@ -57,8 +57,8 @@ const RUNS = [
   ['messages in flight', number(LIMITS.packets), 'additional messages are lost, with the limit as the reason'],
   [
     'messages that wait for one paused node or on one link',
-    `${number(LIMITS.buffer)}, or [fewer in a busy network](../rounds.md#full-buffers)`,
-    'additional messages are lost, or their connection is reset',
+    `${number(LIMITS.buffer)}, or fewer if the network is nearly full`,
+    'additional messages are lost, or their connection is reset, where real TCP would block the sender',
   ],
   ['operations in one transaction', number(MAX_PER_TRANSACTION), 'refused'],
   ['effects in one step of a node', number(LIMITS.effects), 'the node crashes with an error'],

@@ -6,7 +6,7 @@ import type { Scenario } from '#model/trace.ts';
 import type { Explained, Identified } from '#model/wording.ts';
 import type { Moment, World } from '#model/world.ts';
 
-/** See `docs/rounds.md`. The ring commits nothing, so its writes are `stored` or `overwritten` instead. */
+/** See `docs/library.md`. The ring commits nothing, so its writes are `stored` or `overwritten` instead. */
 export type WriteFate = 'committed' | 'stored' | 'overwritten' | 'lost' | 'open' | 'never-received' | 'unknown';
 
 /**

@@ -230,6 +230,8 @@ export interface RoundTable<N = AnyNotes, S = unknown, M = unknown, D = unknown>
   /**
    * What is still possible after a fault, if there are no further ones. It is reasoned from the state, and says nothing
    * rather than something false. It is not asked after a disk was replaced or another assumption was broken.
+   * "Cannot" counts the current voters with which a node can exchange messages in both directions. "Can" also needs
+   * links that are neither lossy nor slow and, with a leader, a majority that hears no other running server.
    * `observed` is what the plugin's observer remembers of the run so far.
    */
   readonly outlook?: (world: World<S, M, D>, scenario: Scenario, observed: unknown) => readonly Prediction[];
