@@ -50,7 +50,7 @@ export const settingsEnglish = titledTexts<keyof StoreConfig>({
   strictFsync: `Strict fsync
       On: an fsync covers only what was written before it began, so later writes wait for the next one. Off: it covers them too, as in older saved runs.`,
   window: `Entries in flight
-    How many entries a Raft or Multi-Paxos leader may have proposed but not committed. Further calls wait, and share the next entry. With 0, as in older saved runs, Raft allows 64 and Multi-Paxos 4, and waiting calls are not merged.`,
+    How many entries a Raft or Multi-Paxos leader may have proposed but not committed. Further calls wait, and share the next entry. With 0, Raft allows 64 and Multi-Paxos 4, and waiting calls are not merged.`,
   electionTimeout: `Election timeout
     How long a follower waits for its leader before it starts an election. With 0 it is 150 ms for Raft and Multi-Paxos and 1 s for ZAB, or longer if the zones or disks need that. A primary is replaced after the failure timeout instead.`,
   replicationLag: `Asynchronous replication lag

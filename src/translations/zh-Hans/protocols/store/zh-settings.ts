@@ -48,7 +48,7 @@ export const settingsChinese = titledTexts({
   strictFsync: `严格刷盘
     开启：一次刷盘只涵盖它开始之前写入的数据，之后的写入要等下一次。关闭：之后的写入也算在内，与旧版本保存的运行记录一致。`,
   window: `在途条目数
-    Raft 或 Multi-Paxos 的 Leader 最多可以有多少条已提议但未提交的条目。超出后，新的调用需要等待，并合并到下一个条目中。设为 0 时与旧版本保存的运行记录一致：Raft 允许 64 条，Multi-Paxos 允许 4 条，等待中的调用不合并。`,
+    Raft 或 Multi-Paxos 的 Leader 最多可以有多少条已提议但未提交的条目。超出后，新的调用需要等待，并合并到下一个条目中。设为 0 时，Raft 允许 64 条，Multi-Paxos 允许 4 条，等待中的调用不合并。`,
   electionTimeout: `选举超时
     Follower 多久收不到 Leader 的消息就发起选举。设为 0 时，Raft 和 Multi-Paxos 取 150 ms，ZAB 取 1 s；跨可用区延迟或磁盘延迟较大时还会更长。主从复制何时更换主节点，则由“故障判定超时”决定。`,
   replicationLag: `异步复制延迟
