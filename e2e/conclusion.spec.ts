@@ -176,8 +176,7 @@ test('continuous Play reaches the conclusion, and a reload returns to it', async
 });
 
 test('Play keeps describing the run while the code of its conclusion downloads', async ({ lab, page }) => {
-  let release!: () => void;
-  const released = new Promise<void>((resolve) => (release = resolve));
+  const { promise: released, resolve: release } = Promise.withResolvers<void>();
   await page.route('**/Conclusion-*.js', (route) => released.then(() => route.continue()));
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto('#/raft/election-and-write');

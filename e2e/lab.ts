@@ -243,7 +243,7 @@ export class Lab extends ScreenParts {
     await this.picker.click();
     await expect(this.page.getByRole('listbox').getByRole('option').first()).toBeVisible();
     const all = this.page.getByRole('option', { name: /^All scenarios/ });
-    const option = this.page.getByRole('option', { name: new RegExp(`^${literal(title)}(?! *,)`) }).first();
+    const option = this.page.getByRole('option', { name: new RegExp(`^${RegExp.escape(title)}(?! *,)`) }).first();
     if ((await option.count()) === 0) await all.click();
     const isOnScreen = (await option.getAttribute('aria-selected')) === 'true';
     await (isOnScreen ? this.page.getByRole('option', { name: 'Start again' }) : option).click();
@@ -367,11 +367,6 @@ export class Lab extends ScreenParts {
     await expect(this.page.getByRole('option').first()).toHaveAttribute('data-result-id', `scenario:${name}`);
     await this.press('Enter');
   }
-}
-
-/** Escapes text for use in a regular expression. */
-export function literal(words: string): string {
-  return words.replace(/[.*+?^${}()|[\]\\]/g, '\\$&');
 }
 
 /** The centre of an element's shape, ignoring its labels. */

@@ -41,8 +41,7 @@ test('index.html alone paints the loading screen and requests the frame', async 
  */
 async function listRequests(page: Page, address: string): Promise<{ early: string[]; late: string[] }> {
   const types = new Map<string, string>();
-  let release!: () => void;
-  const released = new Promise<void>((resolve) => (release = resolve));
+  const { promise: released, resolve: release } = Promise.withResolvers<void>();
   await page.addInitScript("Object.defineProperty(navigator, 'connection', { value: { saveData: true } })");
   await page.route(/\/assets\/.*\.(js|css)$/, async (route, request) => {
     const file = request.url().replace(/.*\/assets\//, '/');

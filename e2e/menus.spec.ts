@@ -6,8 +6,7 @@ const MENU_CODE = '**/assets/menus-*.js';
 
 /** Opens a story, and holds back the menus' code until the returned function is called. */
 async function openWithoutMenus(lab: Lab): Promise<() => void> {
-  let release!: () => void;
-  const released = new Promise<void>((resolve) => (release = resolve));
+  const { promise: released, resolve: release } = Promise.withResolvers<void>();
   await lab.page.route(MENU_CODE, (route) => released.then(() => route.continue()));
   await lab.open('#/raft/new-leader');
   return release;

@@ -58,8 +58,7 @@ test('a press and a click before the workers are ready give the same events, and
       JSON.stringify(window.lab.store.getState().branch.moments.map(({ choice, world }) => [choice, world.nodes])),
     );
   };
-  let release!: () => void;
-  const released = new Promise<void>((resolve) => (release = resolve));
+  const { promise: released, resolve: release } = Promise.withResolvers<void>();
   await page.route('**/node.worker-*.js', (route) => released.then(() => route.continue()));
   // On a slow machine, the workers' start must not time out while they are held back.
   await page.addInitScript('{ const set = setTimeout; setTimeout = (call, ms) => set(call, ms >= 5000 ? 1e9 : ms); }');

@@ -98,8 +98,9 @@ test.each([
 });
 
 function patternOf(output: string): RegExp {
-  const parts = output.replaceAll(/[.*+?^${}()|[\]\\]/g, '\\$&').split('…');
-  return new RegExp(parts.map((part) => part.trim().replaceAll(/\s+/g, '\\s+')).join('[^]*?'));
+  const wordsOf = (part: string) => part.match(/\S+/g)?.map((word) => RegExp.escape(word)) ?? [];
+  const parts = output.split('…').map((part) => wordsOf(part).join('\\s+'));
+  return new RegExp(parts.join('[^]*?'));
 }
 
 function matches(name: string, pattern: string): boolean {

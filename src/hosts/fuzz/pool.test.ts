@@ -79,10 +79,7 @@ test('without a violation, every seed runs once and the pool reports the end', {
 
 test('a paused pool runs nothing until it is resumed', { tags: 'slow' }, async () => {
   const heard: string[] = [];
-  let end = () => {};
-  const ended = new Promise<void>((resolve) => {
-    end = resolve;
-  });
+  const { promise: ended, resolve: end } = Promise.withResolvers<void>();
   const pool = new FuzzPool(
     { ...QUIET, last: 30 },
     2,

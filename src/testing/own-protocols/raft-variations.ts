@@ -6,7 +6,8 @@ export type Edit = readonly [from: string, to: string];
 /** In an edit, a space matches any white space, so that formatting the source does not affect it. */
 export function editSource(source: string, edits: readonly Edit[]): string {
   return edits.reduce((text, [from, to]) => {
-    const pattern = new RegExp(from.replaceAll(/[$()*+.?[\\\]^{|}]/g, '\\$&').replaceAll(' ', '\\s+'), 'g');
+    const words = from.split(' ').map((word) => RegExp.escape(word));
+    const pattern = new RegExp(words.join('\\s+'), 'g');
     if (text.match(pattern)?.length !== 1) throw new Error(`“${from}” must occur once in the source`);
     return text.replace(pattern, to);
   }, source);

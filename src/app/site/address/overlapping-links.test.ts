@@ -12,13 +12,6 @@ async function linkAt(plugin: ProtocolPlugin, ms: number): Promise<string> {
   return `#${(await linkTo(lab)).fragment}`;
 }
 
-/** A promise that the test resolves. */
-function gate() {
-  let open!: () => void;
-  const opened = new Promise<void>((resolve) => (open = resolve));
-  return { open, opened };
-}
-
 const after = (wait: Promise<void>, plugin: ProtocolPlugin): PluginSource => ({
   name: plugin.protocol.name,
   load: () => wait.then(() => plugin),
@@ -27,18 +20,20 @@ const after = (wait: Promise<void>, plugin: ProtocolPlugin): PluginSource => ({
 test('a second link opens even if the first one appears while it is loading', async () => {
   const [first, second] = [await linkAt(paxos, 0), await linkAt(raft, 2000)];
   const lab = await idleLab(raft, raft.scenarios[0]!.scenario);
-  const [replay, download, requested] = [gate(), gate(), gate()];
-  const sources = [after(Promise.resolve(), paxos), after(download.opened, raft)];
+  const replay = Promise.withResolvers<void>();
+  const download = Promise.withResolvers<void>();
+  const requested = Promise.withResolvers<void>();
+  const sources = [after(Promise.resolve(), paxos), after(download.promise, raft)];
   const openShared = lab.openShared.bind(lab);
-  lab.openShared = (...given) => (requested.open(), openShared(...given));
-  void lab.screen.queue(() => replay.opened);
+  lab.openShared = (...given) => (requested.resolve(), openShared(...given));
+  void lab.screen.queue(() => replay.promise);
   const openingFirst = openFragment(lab, sources, first);
-  await requested.opened;
+  await requested.promise;
   const openingSecond = openFragment(lab, sources, second);
   await expect.poll(() => lab.store.getState().fetching).not.toBeNull();
-  replay.open();
+  replay.resolve();
   await openingFirst;
-  download.open();
+  download.resolve();
   await openingSecond;
   const { plugin, problem } = lab.store.getState();
   expect([plugin.protocol.name, problem]).toEqual(['raft', null]);
@@ -47,12 +42,12 @@ test('a second link opens even if the first one appears while it is loading', as
 test('a link that finishes loading after a later one leaves that one alone', async () => {
   const [first, second] = [await linkAt(raft, 2000), await linkAt(paxos, 0)];
   const lab = await idleLab(raft, raft.scenarios[0]!.scenario);
-  const download = gate();
-  const sources = [after(download.opened, raft), after(Promise.resolve(), paxos)];
+  const download = Promise.withResolvers<void>();
+  const sources = [after(download.promise, raft), after(Promise.resolve(), paxos)];
   const openingFirst = openFragment(lab, sources, first.replace(/open=.*/, 'open=network'));
   await expect.poll(() => lab.store.getState().fetching).not.toBeNull();
   await openFragment(lab, sources, second);
-  download.open();
+  download.resolve();
   await openingFirst;
   const { plugin, problem } = lab.store.getState();
   expect([plugin.protocol.name, problem, lab.screen.drawers.getState().tab]).toEqual(['paxos', null, null]);

@@ -74,8 +74,7 @@ async function inTerminal(session: Session, context: Context): Promise<void> {
 
 /** Ctrl+C ends the run cleanly, so it is still checked and saved. */
 async function untilInterrupt(work: Promise<void>): Promise<void> {
-  let interrupt!: () => void;
-  const interrupted = new Promise<void>((resolve) => (interrupt = resolve));
+  const { promise: interrupted, resolve: interrupt } = Promise.withResolvers<void>();
   for (const signal of ENDINGS) process.on(signal, interrupt);
   try {
     await Promise.race([work, interrupted]);
