@@ -97,8 +97,6 @@ export interface ExploreDocument extends PropertyStates {
   readonly toldApart: number;
   /** How many times each property had something to check. */
   readonly cases: { readonly [property: string]: number };
-  /** The safety properties that depend on time, which the model checker does not model. */
-  readonly notTried: readonly string[];
   /** Whether each `sometimes` property was reached. */
   readonly sometimes: { readonly [property: string]: boolean };
   readonly coverage: { readonly fired: readonly string[]; readonly never: readonly string[] };

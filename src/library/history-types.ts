@@ -82,8 +82,6 @@ export interface CheckDetails {
     readonly count: number;
     readonly text: string;
   }[];
-  /** Present if there is no verdict because the history passes only if its reads of nil are not checked. */
-  readonly failsWithNullReads?: true;
   /** Options that would check more, or that the caller may have intended. Each has been tried. An initial value is given as JSON. */
   readonly suggestions: readonly {
     readonly option: 'model' | 'consistency' | 'initial' | 'key' | 'time' | 'returns' | 'ignore';

@@ -88,7 +88,6 @@ export function detailsOf({
   unusedFields,
   checkResult,
   porcupine,
-  failsWithNullReads,
 }: HistoryAnswer): CheckDetails {
   const { keys, firstBad } = checkResult;
   const say = (text: Sentence): string => sentenceIn(text, LANGUAGE);
@@ -101,7 +100,6 @@ export function detailsOf({
     ...(unusedFields.length === 0
       ? {}
       : { unusedFields: unusedFields.map(({ name, text }) => ({ name, text: say(text) })) }),
-    ...(failsWithNullReads && { failsWithNullReads }),
     ...(porcupine && {
       porcupine: {
         passed: porcupine.passed,

@@ -58,7 +58,6 @@ describe('a read of nil after an acknowledged write', () => {
       code: 4,
       verdict: 'unknown',
       undecided: 'nil-reads',
-      failsWithNullReads: true,
       suggestions: [{ option: 'model', value: stricter }],
     });
     expect(judge(text, { model })).toMatchObject({ ok: false, reason: 'nil-reads', complete: false });
@@ -98,7 +97,6 @@ test.each([
   expect(await documentOf(text)).toMatchObject({
     verdict: 'unknown',
     undecided: 'nothing-to-judge',
-    nothingToJudge: true,
   });
   expect(judge(text)).toMatchObject({ ok: false, reason: 'nothing-to-judge' });
 });

@@ -18,8 +18,6 @@ export interface CheckDocument extends CheckDetails, Partial<TransactionFindings
   readonly firstBad: { readonly index: number; readonly op: string; readonly key?: Plain } | null;
   /** The number of invocations, regardless of their outcome. */
   readonly operations: number;
-  /** No read succeeded and no other operation has a result that could be checked. */
-  readonly nothingToJudge: boolean;
   /** The wall-clock time for reading and checking. */
   readonly milliseconds: number;
   readonly format: HistoryFormat | 'run';

@@ -192,7 +192,6 @@ function checkCase({ format, differs = false, answer, opText }: Case, { budget }
       firstBad: end === null ? null : { index: end.index, op: opText(end), ...(key === undefined ? {} : { key }) },
       operations: coverage.operations,
       ...(transactions === null ? {} : findingsOf(transactions, history)),
-      nothingToJudge: coverage.isEmpty && verdict !== false,
       ...(verdict === 'unknown' ? { undecided } : {}),
       milliseconds: 0,
       format,

@@ -56,7 +56,6 @@ export async function exploreDocument(
     ...states,
     cases: { ...Object.fromEntries(untried.map((property) => [property, 0])), ...cases },
     toldApart: plugin !== null && isSymmetric ? symmetricNodes(plugin, subject.setup).tooMany : 0,
-    notTried: named(({ timed }) => timed === true) ?? [],
     sometimes: Object.fromEntries(sometimes.map((property) => [property, sightings[property] !== undefined])),
     coverage: {
       fired: Object.keys(coverage).filter((note) => coverage[note]! > 0),
@@ -159,14 +158,15 @@ function stateLines(
 
 /** Describes what the search did not reach or could not check. */
 function coverageLines(document: ExploreDocument, plugin: ProtocolPlugin | null): readonly string[] {
-  const { sometimes, toldApart, notTried, coverage, otherVariants } = document;
+  const { sometimes, toldApart, coverage, otherVariants } = document;
   const lines = [...stateLines(document, 'not-applicable')];
   const unseen = Object.keys(sometimes).filter((property) => sometimes[property] !== true);
   if (unseen.length > 0) lines.push(strings.unseen(unseen));
   if (toldApart > 0) lines.push(strings.toldApart(toldApart));
   const untried = withoutCases(document).filter((name) => document.properties[name] !== 'not-applicable');
   if (untried.length > 0) lines.push(strings.nothingToCheck(untried));
-  if (notTried.length > 0) lines.push(strings.notTried(notTried));
+  const timed = timedProperties(plugin);
+  if (timed.length > 0) lines.push(strings.notTried(timed));
   const histories = Object.values(PROMISES).filter((name) => document.properties[name] === 'not-checked');
   if (histories.length > 0) lines.push(strings.noHistory(histories));
   if (coverage.never.length > 0)
@@ -175,19 +175,24 @@ function coverageLines(document: ExploreDocument, plugin: ProtocolPlugin | null)
   return [...lines, ...otherVariants.map((other) => strings.otherVariant(other, searchEpoch))];
 }
 
+function timedProperties(plugin: ProtocolPlugin | null): readonly string[] {
+  return plugin?.properties.flatMap(({ name, timed }) => (timed ? name : [])) ?? [];
+}
+
 function withoutCases({ cases }: ExploreDocument): readonly string[] {
   return Object.keys(cases).filter((name) => cases[name] === 0);
 }
 
 function ownCoverageLines(document: ExploreDocument, plugin: OwnPlugin): readonly string[] {
-  const { notTried, coverage } = document;
+  const { coverage } = document;
+  const timed = timedProperties(plugin);
   const untried = withoutCases(document);
   const atRest = plugin.properties.flatMap((one) => (one.atRest && !untried.includes(one.name) ? one.name : []));
   const handlers = countedNotes(plugin).filter((note) => coverage.never.includes(note));
   return [
     atRest.length > 0 && strings.onlyAtRest(atRest),
     untried.length > 0 && strings.notExercised(untried),
-    notTried.length > 0 && strings.notTried(notTried),
+    timed.length > 0 && strings.notTried(timed),
     'request' in plugin.notes && plugin.description.recoversWithin === undefined && strings.noDeadlocks,
     handlers.length > 0 && strings.handlersNotRun(handlers),
   ].filter((line) => line !== false);

@@ -32,11 +32,9 @@ test('explore searches all schedules of a small cluster and states its bounds', 
     sometimes: { Elected: true, Committed: true },
   });
   expect(document.outcome.state).toBe('holds');
-  expect([
-    document.notTried.filter((property) => document.properties[property] === 'holds'),
-    document.notTried.length,
-    document.toldApart,
-  ]).toEqual([[], 6, 0]);
+  const timed = Object.entries(document.propertyDetails).filter(([, { unchecked }]) => unchecked === 'timed');
+  expect(timed.map(([property]) => document.properties[property])).toEqual(Array(6).fill('not-checked'));
+  expect(document.toldApart).toBe(0);
   expect(Object.keys(document.cases).filter((property) => document.cases[property] === 0)).toEqual([
     'LeaderCompleteness',
     'ExactlyOnce',
