@@ -110,3 +110,8 @@ test('--summary is not dropped for --save -', async () => {
     err: expect.stringContaining('--summary'),
   });
 });
+
+test('the library plays a scenario file before it summarises it', async () => {
+  const file = JSON.stringify({ consensusLab: 16, protocol: 'raft', servers: 3, plan: ['1s crash leader'] });
+  expect((await summary(file)).outages).toMatchObject([{ from: 1_000, isOngoing: false }]);
+});

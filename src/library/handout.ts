@@ -45,7 +45,7 @@ async function replayRunB(sources: readonly PluginSource[], second: SecondRun): 
 }
 
 /** A scenario has no events yet, and would pass without any of its plan. */
-async function replayOrPlay({ plugin, shared }: Pick<Saved, 'plugin' | 'shared'>): Promise<RunResult> {
+export async function replayOrPlay({ plugin, shared }: Pick<Saved, 'plugin' | 'shared'>): Promise<RunResult> {
   const whole = shared.trace.length > 0 ? shared : (await playWholeRun({ plugin, shared, remarks: [] })).shared;
   return replayRun({ plugin, shared: whole });
 }
