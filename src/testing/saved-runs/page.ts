@@ -13,6 +13,8 @@ import { timelineViewOf } from '#app/play/stepping/timeline-view.ts';
 import { writeFile } from '#app/share/file.ts';
 import { writeHandoutFile } from '#app/share/handout-file.ts';
 import { signature } from '#app/share/signature.ts';
+import type { Steps } from '#app/share/steps.ts';
+import { printPlan } from '#model/text.ts';
 import { attachedSource, plugins } from '#protocols/index.ts';
 import { stubStorage } from '#testing/app/browser-storage.ts';
 import { idleLab, settled } from '#testing/app/idle-lab.ts';
@@ -78,12 +80,22 @@ function describeRun(lab: Lab): object {
     time,
     checksum: signature(branch.moments.at(-1)!.world),
     violated: branch.checkStates[cursor]!.violated.map(({ property }) => property),
+    steps: branch.steps === undefined ? null : describeSteps(branch.steps),
+  };
+}
+
+/** What the user meant, and the start from which a resized run was made. */
+function describeSteps({ list, start, cluster }: Steps): object {
+  return {
+    list: list.map(({ made, miss }) => [made.at, made.lines.join('; '), made.cluster ?? null, miss?.kind ?? null]),
+    start: start === undefined ? null : { servers: start.servers, plan: printPlan(start.plan) },
+    cluster: cluster ?? null,
   };
 }
 
 /** The parts of the screen that `open=` controls. */
 function describeOpenParts(lab: Lab): object {
-  const { timeline, tab, picture } = lab.screen.drawers.getState();
+  const { timeline, tab, picture, summary } = lab.screen.drawers.getState();
   const { isConcluded, lull } = controllerOf(lab);
   const { selection } = lab.store.getState();
   return {
@@ -91,6 +103,7 @@ function describeOpenParts(lab: Lab): object {
     timelineView: timeline ? timelineViewOf(lab) : null,
     tab,
     picture,
+    summary,
     selection,
     showsConclusion: isConcluded,
     showsNow: lull?.ending === null,
