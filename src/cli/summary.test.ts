@@ -1,6 +1,6 @@
 /** @module-tag slow */
 import { expect, test } from 'vitest';
-import { run, summary } from '#library/index.ts';
+import { rounds, run, summary } from '#library/index.ts';
 import { plugins } from '#protocols/index.ts';
 import { commandLine } from '#testing/command-line/command-line.ts';
 
@@ -114,4 +114,14 @@ test('--summary is not dropped for --save -', async () => {
 test('the library plays a scenario file before it summarises it', async () => {
   const file = JSON.stringify({ consensusLab: 16, protocol: 'raft', servers: 3, plan: ['1s crash leader'] });
   expect((await summary(file)).outages).toMatchObject([{ from: 1_000, isOngoing: false }]);
+});
+
+test('the library plays a scenario file before it tells its rounds', async () => {
+  const file = JSON.stringify({ consensusLab: 16, protocol: 'raft', servers: 3, plan: ['1s crash leader'] });
+  expect((await rounds(file)).rounds.map(({ name }) => name)).toContain('Crash');
+});
+
+test('the library does not summarise a run that differs from its recording', async () => {
+  const saved = JSON.parse((await call('run raft --until 1s --save -')).out);
+  await expect(summary(JSON.stringify({ ...saved, checksum: '00000000' }))).rejects.toThrow(/differ/);
 });

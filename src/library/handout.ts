@@ -45,7 +45,12 @@ async function replayRunB(sources: readonly PluginSource[], second: SecondRun): 
 }
 
 /** A scenario has no events yet, and would pass without any of its plan. */
-export async function replayOrPlay({ plugin, shared }: Pick<Saved, 'plugin' | 'shared'>): Promise<RunResult> {
-  const whole = shared.trace.length > 0 ? shared : (await playWholeRun({ plugin, shared, remarks: [] })).shared;
-  return replayRun({ plugin, shared: whole });
+export async function withEvents<T extends Pick<Saved, 'plugin' | 'shared'>>(saved: T): Promise<T> {
+  const { plugin, shared } = saved;
+  if (shared.trace.length > 0) return saved;
+  return { ...saved, shared: (await playWholeRun({ plugin, shared, remarks: [] })).shared };
+}
+
+async function replayOrPlay({ plugin, shared }: Pick<Saved, 'plugin' | 'shared'>): Promise<RunResult> {
+  return replayRun(await withEvents({ plugin, shared }));
 }
