@@ -1,5 +1,6 @@
 // Tests the introduction. Each test has a new browser context, so nothing is stored yet.
 import { test, type Page } from '@playwright/test';
+import { findClippedText } from './clipped-text.ts';
 import { expect, linkTo } from './lab.ts';
 
 const PROBLEM = 'How can three servers agree';
@@ -66,6 +67,7 @@ test.describe('with reduced motion', () => {
   });
 
   for (const viewport of [
+    { width: 1440, height: 900 },
     { width: 1366, height: 650 },
     { width: 390, height: 664 },
   ])
@@ -95,6 +97,8 @@ test.describe('with reduced motion', () => {
       await pressThrough(['n1 times out', 'n1 leads term 2', 'That is consensus']);
       await expect(button(page, 'Partition')).toBeVisible();
       await expect(page.locator('[data-actions] > button').first()).toHaveText('Why a majority?');
+      await expect.poll(() => findClippedText(page.locator('[data-part=round]'))).toEqual([]);
+      await expect(page.getByRole('gridcell', { name: /n3.*x = 1/ })).toBeInViewport({ ratio: 1 });
       await button(page, 'Compare the protocols').click();
       await expect(page).toHaveURL(/\?overview$/);
     });

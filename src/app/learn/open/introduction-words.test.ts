@@ -22,14 +22,15 @@ const EXPLANATIONS: Readonly<Record<string, string>> = {
   vote: 'asks the others to vote for it',
   leader: 'in charge, as the leader',
   majority: 'more than half, a majority',
+  'no-op': 'an empty box, called a no-op',
   committed: 'not final, or committed',
 };
 
 /** Any word that is not listed here counts as technical. */
 const EVERYDAY_WORDS = new Set(
-  `a add adding agree an and announce any are as ask be box by can charge client copie copy crash dashed data doe done each
-  empty every final first for ha half hear how i in it itself later list more n no not now of ok on only or other out
-  problem ran ring s send server so stored succeeded than that the their them three to two undo when will winner write
+  `a add adding agree an and announce any are as ask be box by called can charge client confirmed copie copy crash dashed data doe done each
+  empty every final first for from ha half hear how i in it itself later list more n need no not now of ok on only or other out
+  problem ran ring s send server so stored succeeded than that the their them third thi three to two undo wait when will winner write
   x ye yet`.split(/\s+/),
 );
 
@@ -104,4 +105,22 @@ test('a cell is committed on every server from the event at which the leader com
     return [...new Set(rows.flatMap(({ cells }) => cells[1]?.state ?? []))].join();
   });
   expect([...new Set(states)]).toEqual(['', 'local', 'committed']);
+});
+
+test('the logs keep their labels when the introduction ends', async () => {
+  const lab = await openStory(raft);
+  await lab.screen.act(lab.run, () => lab.run.reach(900), 'stuck');
+  const { branch, cursor } = lab.store.getState();
+  const labelsWith = (topics: Topics | undefined) =>
+    (panelsOf(branch, cursor, 'en', { topics })[0] as LogPanel).rows[0]!.cells.map(({ label }) => label);
+  expect(labelsWith([INTRODUCTION])).toEqual(['no-op', 'x = 1']);
+  expect(labelsWith(undefined)).toEqual(['no-op', 'x = 1']);
+});
+
+test('the leader counts confirmations, not copies, and the caption explains the missing third', async () => {
+  const screens = await readScreens([INTRODUCTION]);
+  const labels = screens.flatMap((text) => text.split(' | '));
+  expect(labels).toContain('confirmed');
+  expect(labels).not.toContain('copies');
+  expect(screens.find((text) => text.includes('so it is committed'))).toContain('need not wait to hear from the third');
 });

@@ -13,13 +13,16 @@ export const en = {
       },
       electionWon: {
         say: 'Two votes of three are more than half, a majority. {node} is the leader.',
-        more: 'It announces itself by adding an empty box to every log.',
+        more: 'It announces itself by adding an empty box, called a no-op, to every log.',
       },
       leaderStores: {
         say: 'A client writes x = 1. The leader adds it to its log and sends out copies.',
         more: 'A dashed box is not final, or committed, yet.',
       },
-      committed: { say: 'A majority has stored x = 1, so it is committed.', more: 'No later leader can undo it.' },
+      committed: {
+        say: 'A majority has confirmed x = 1, so it is committed.',
+        more: 'The leader need not wait to hear from the third server. No later leader can undo this write.',
+      },
       acknowledged: 'Only now does the client hear that its write succeeded.',
     },
     tasks: {
@@ -41,7 +44,7 @@ export const en = {
     },
     saw: [
       'That is consensus: the servers agree on one log, even when one of them fails.',
-      'Paxos, ZAB, two-phase commit and the hash ring are in the tabs above.',
+      'Other protocols, such as Paxos, are in the tabs above.',
     ],
     next: { majority: 'Why a majority?', partition: 'Split the network', overview: 'Compare the protocols' },
   },

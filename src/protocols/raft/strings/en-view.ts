@@ -60,7 +60,6 @@ export const englishView = {
   followersOf: (leader: string) => `Followers, as seen by the leader ${leader}`,
   cells: {
     noop: 'no-op',
-    plainNoOp: 'empty',
     config: 'new',
     jointConfig: 'old+new',
     register: '+',

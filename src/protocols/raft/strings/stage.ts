@@ -7,8 +7,7 @@ const en = {
   /** “pre-candidate” does not fit in most circles. */
   preVoting: 'pre-voting',
   noOp: 'no-op',
-  plainNoOp: 'empty',
-  copies: 'copies',
+  confirmed: 'confirmed',
   placeholder: (index: number) => `entry ${index}`,
   preVote: 'would you vote?',
   takeOver: 'take over',

@@ -13,7 +13,7 @@ export function isForBeginners(topics: Topics | undefined): boolean {
   return topics?.[0] === INTRODUCTION;
 }
 
-/** `label` is the word for the copies that a leader counts. */
+/** `label` is the word for the copies that a leader has heard of, which may be fewer than the logs show. */
 export function plainSummary(summary: NodeSummary, { role }: ServerState, label: string): NodeSummary {
   const { counter } = summary;
   return {
@@ -26,7 +26,7 @@ export function plainSummary(summary: NodeSummary, { role }: ServerState, label:
 
 /** Every copy of a committed entry is drawn as committed, even if its server has not heard that yet. */
 export function plainLogs(moment: RaftMoment, observed: RaftObserved, strings: ViewStrings): LogPanel {
-  const panel = logsPanel(moment, observed, { ...strings, cells: { ...strings.cells, noop: strings.cells.plainNoOp } });
+  const panel = logsPanel(moment, observed, strings);
   const rows = panel.rows.map((row) => ({
     ...row,
     epoch: null,

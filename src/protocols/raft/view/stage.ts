@@ -35,7 +35,7 @@ export const raftStageView = defineStageView<State, Message, Durable, RaftObserv
       const values = replicaValues(words, toObject((state ?? snapshot).machine.store), labels);
       if (state === null) return { values };
       if (isForBeginners(topics))
-        return plainSummary({ values, showsTimer: true, ...quorumOf(state) }, state, strings.copies);
+        return plainSummary({ values, showsTimer: true, ...quorumOf(state) }, state, strings.confirmed);
       // A removed server may never receive the entry that removes it.
       const memberships = configs.map(({ config }) => membersOf(config).includes(node));
       // The members that a forced cluster has left behind go on as the old cluster.
@@ -64,9 +64,7 @@ export const raftStageView = defineStageView<State, Message, Durable, RaftObserv
     message(message, topics) {
       if (isClientCall(message) || isClientAnswer(message)) return clientMessageLabel(words, operations, message);
       const label = raftMessageLabel(message, language, labelOf);
-      if (!isForBeginners(topics)) return label;
-      const isNoOp = message.type === 'AppendEntries' && message.entries.every(({ kind }) => kind === 'no-op');
-      return { ...label, ...(isNoOp && { text: strings.plainNoOp }), hidesName: true };
+      return isForBeginners(topics) ? { ...label, hidesName: true } : label;
     },
   };
 });

@@ -78,7 +78,8 @@ function Summary({ player }: Props) {
   const [strings, { guide }] = [useStrings(narrationStrings), useStrings(guideStrings)];
   const { saw, next } = player.guide.end;
   // The introduction's suggestions fit in one row, which keeps the logs in view.
-  const isCompact = useSmallWindow() && player.options.isIntroduction === true;
+  const isInRow = player.options.isIntroduction === true;
+  const isCompact = useSmallWindow() && isInRow;
   const close = (
     <span className={styles.tools}>
       <Close player={player} />
@@ -91,7 +92,7 @@ function Summary({ player }: Props) {
       data-part="round"
       data-kind="ending"
       data-phase="ended"
-      data-dense={player.guide.isGenerated}
+      data-dense={player.guide.isGenerated ?? (isInRow || undefined)}
     >
       <div className={conclusion.result}>
         <div className={styles.head}>
@@ -107,7 +108,12 @@ function Summary({ player }: Props) {
           ))}
         </div>
       </div>
-      <div className={conclusion.next} data-actions data-compact={isCompact || undefined}>
+      <div
+        className={conclusion.next}
+        data-actions
+        data-row={isInRow || undefined}
+        data-compact={isCompact || undefined}
+      >
         {!isCompact && (
           <div className={styles.head}>
             {next.some(canOpen) && <h2>{strings.whatNext}</h2>}

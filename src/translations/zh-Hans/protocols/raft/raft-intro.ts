@@ -12,13 +12,16 @@ export const table = translate<typeof raftIntroStrings>('raftIntro', {
       },
       electionWon: {
         say: '3 票中的 2 票超过了半数，就是多数派。{node} 成为 Leader。',
-        more: '它向每份日志添加一个空方格，宣告自己当选。',
+        more: '它向每份日志添加一个空方格（称为 no-op），宣告自己当选。',
       },
       leaderStores: {
         say: '客户端写入 x = 1。Leader 把它追加到日志，并发出副本。',
         more: '虚线方格还没有最终确定，即尚未提交。',
       },
-      committed: { say: '多数派已保存 x = 1，所以它已提交。', more: '之后的 Leader 都无法撤销它。' },
+      committed: {
+        say: '多数派已确认 x = 1，所以它已提交。',
+        more: 'Leader 不必等第三个节点的回复。之后的 Leader 都无法撤销这次写入。',
+      },
       acknowledged: '直到这时，客户端才得知写入成功。',
     },
     tasks: {
@@ -35,10 +38,7 @@ export const table = translate<typeof raftIntroStrings>('raftIntro', {
         },
       },
     },
-    saw: [
-      '这就是共识：即使有一个节点故障，各节点仍能就同一份日志达成一致。',
-      '上方的标签页里还有 Paxos、ZAB、两阶段提交和哈希环。',
-    ],
+    saw: ['这就是共识：即使有一个节点故障，各节点仍能就同一份日志达成一致。', '上方的标签页里还有 Paxos 等其他协议。'],
     next: { majority: '为什么需要多数派？', partition: '制造网络分区', overview: '对比各个协议' },
   },
 });

@@ -73,7 +73,6 @@ export const chineseView = {
   followersOf: (leader) => zh`Leader ${leader} 视角下的 Follower`,
   cells: {
     noop: 'no-op',
-    plainNoOp: '空',
     config: '新配置',
     jointConfig: '旧+新',
     register: '+',
