@@ -59,14 +59,25 @@ test('a presentation hides an empty remark box, and its picture stays in place',
   expect(await heightOf(lab.cluster)).toBe(height);
 });
 
-test('the result of a presented lesson is whole', async ({ lab, page }) => {
-  await lab.open('?present#lesson=figure-8');
-  await expect(lab.lesson).toBeVisible();
-  await expect(async () => {
-    await lab.press('n');
-    await expect(lab.lesson).toHaveAttribute('data-step', 'result', { timeout: 200 });
-  }).toPass({ intervals: [0] });
-  await expectWholeText(page, mainOf(page));
+for (const id of ['figure-8', 'why-majority'])
+  test(`the presented result of ${id} is whole, and leaves 60% of the height to the picture`, async ({ lab, page }) => {
+    await lab.open(`?present#lesson=${id}`);
+    await expect(lab.lesson).toBeVisible();
+    await expect(async () => {
+      await lab.press('n');
+      await expect(lab.lesson).toHaveAttribute('data-step', 'result', { timeout: 200 });
+    }).toPass({ intervals: [0] });
+    await expectWholeText(page, mainOf(page));
+    expect(await heightOf(lab.cluster)).toBeGreaterThanOrEqual(0.6 * 720);
+  });
+
+test('a long rule that is off is presented on one line, beside the title of the picture', async ({ lab, page }) => {
+  await lab.open('?present#/zab/zk-3911');
+  const label = page.locator('[data-part=rules-off]');
+  await expectWholeText(page, label);
+  const { x, width, height } = (await label.boundingBox())!;
+  expect(height).toBeLessThan(2 * 24);
+  expect(x + width).toBeLessThan((await page.getByRole('button', { name: /^History/ }).boundingBox())!.x);
 });
 
 test('both runs’ sentences are whole at every round of a comparison', async ({ lab, page }) => {
