@@ -48,7 +48,7 @@ test('a lesson can be completed by keyboard alone, from the list to its explanat
   await enter('Next round', 'n4 votes no');
   await enter('Next round', 'has already aborted');
   await enter('Next round', 'A transaction needs all of its parts');
-  await expect(bar.getByRole('heading', { name: 'The correct answer: It aborts everywhere' })).toBeFocused();
+  await expect(bar.getByRole('heading', { name: 'The answer for the first run: It aborts everywhere' })).toBeFocused();
   expect(await findingsLightAndDark(lab, BAR)).toEqual([]);
   await lab.press('Tab');
   await enter('See when this is right: It commits on n2 and n3', 'This is the same run');

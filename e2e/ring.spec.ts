@@ -170,7 +170,7 @@ test('a partition marks each side on the stage and in the grid, whose cells matc
 test('a straight tear separates the sides and counts the messages that are lost at it', async ({ lab, page }) => {
   await openStory(lab, 'partition-siblings');
   await page.evaluate(() => window.lab.screen.act(window.lab.run, () => window.lab.run.reach(515), 'stuck'));
-  await expect(lab.cluster.locator('[data-loss=n2]')).toHaveText('2 lost');
+  await expect(lab.cluster.locator('[data-loss=n2]')).toHaveText('2 messages lost');
   await expectTorn(
     page,
     [

@@ -12,6 +12,7 @@ test('the stage and the task name a rule that is off, and Switch on can be undon
   await lab.open('#/raft/figure-8-broken');
   const label = page.locator(LABEL);
   await expect(label).toContainText(`Rule off: ${RULE}`);
+  await expect(label.getByText(RULE)).toHaveCSS('text-decoration-line', 'line-through');
   expect(await findingsLightAndDark(lab, LABEL)).toEqual([]);
   await label.getByRole('button', { name: 'Switch on' }).click();
   await expect(label).toHaveCount(0);
@@ -28,7 +29,7 @@ test('the stage and the task name a rule that is off, and Switch on can be undon
 test('without the majority rule, a healthy run reports no harm and leads to the lesson', async ({ lab, page }) => {
   await lab.open('#/raft/election-and-write');
   await lab.openRules();
-  await page.getByRole('switch', { name: 'A quorum is a majority' }).click();
+  await page.getByRole('switch', { name: 'Require a majority' }).click();
   await expect(page.locator(LABEL)).toBeVisible();
   while (await lab.canGoOn()) await lab.goOn();
   await expect(lab.narration).toContainText('Nothing went wrong in this run.');

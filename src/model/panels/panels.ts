@@ -115,6 +115,8 @@ export interface LogCell {
   readonly waitsForDisk?: true;
   /** It was committed, but the cluster has gone on without it. */
   readonly isLostCommit?: true;
+  /** Servers have committed different commands with this index and epoch. `first` is the one that was committed first. */
+  readonly conflict?: 'first' | 'later' | undefined;
   /** The label of the committed entry that it has overwritten on this server. */
   readonly replaced?: string | undefined;
   /** How the plugin's questions name it, such as `2@3`. A click asks them. */

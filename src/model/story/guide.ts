@@ -35,6 +35,8 @@ export interface Stop {
   readonly say: GuideText;
   /** A second, smaller line with a reason or an alternative. */
   readonly more?: GuideText;
+  /** The server that the caption points at. It is highlighted on the stage and in the main picture. */
+  readonly marks?: NodeId;
   /** The stop is skipped if it does not occur. */
   readonly maybe?: true;
 }

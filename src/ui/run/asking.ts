@@ -10,7 +10,7 @@ import { cachedPerObject } from '#base/maps.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { useLab } from '#ui/shared/use-lab.ts';
 import { useNow } from './now.ts';
-import { useOpenQuestion } from './use-controller.ts';
+import { useControl, useOpenQuestion } from './use-controller.ts';
 
 export interface Asked {
   /** The second word of the questions: an entry, a value, a transaction or a server. */
@@ -35,9 +35,10 @@ export function askAbout(lab: Lab, asked: Asked): void {
   void waitUntil(askingOf(lab), (state) => state.asked === null).then(resume);
 }
 
-/** The value of a server's `data-argued` attribute. */
+/** The value of a server's `data-argued` attribute: the card's answer or a guide's caption rests on it. */
 export function useArgued(node: NodeId): true | undefined {
-  return useStore(askingOf(useLab()), ({ servers }) => servers.includes(node) || undefined);
+  const isMarked = useControl(({ guide, toldEvent }) => guide?.captionAt(toldEvent)?.marked === node);
+  return useStore(askingOf(useLab()), ({ servers }) => servers.includes(node)) || isMarked || undefined;
 }
 
 /** Null unless it is wanted and has loaded, and while it could give away the answer to a guide's question. */

@@ -223,7 +223,11 @@ export interface Lesson extends Outline {
 }
 
 const IDS = Object.keys(OUTLINES) as LessonId[];
-const NUMBERED_IN_ORDER = IDS.filter((id) => !('number' in OUTLINES[id]));
+const NUMBERED_IN_ORDER = IDS.filter((id) => !isInserted(id));
+
+export function isInserted(id: LessonId): boolean {
+  return 'number' in OUTLINES[id];
+}
 
 export const COURSE: readonly Lesson[] = IDS.map((id) => ({
   id,

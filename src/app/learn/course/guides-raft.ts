@@ -117,7 +117,7 @@ export const raftScripts: Scripts = {
       },
       moveServer: {
         does: 'heal; partition n1,n2,n3,c1 | n4,n5,c2',
-        stops: { shared: 'note committed n3' },
+        stops: { shared: { when: 'leads n3', marks: 'n3' } },
       },
     },
   },

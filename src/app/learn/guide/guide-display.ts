@@ -35,13 +35,18 @@ export function shownAtStop(
     // An unanswered question disappears when the run continues.
     question: asks ? questionAt(guide, at) : answered || answer === null ? null : asked,
     right: answered ? truth.option : null,
+    marked: stop.marks ?? null,
   };
 }
 
 /** An index past the last task shows the end of the guide. */
 export function shownAtTask(guide: Guide, at: At, index: number): GuideDisplay {
   const task = guide.tasks[index];
-  if (task === undefined) return { ...EMPTY_DISPLAY, phase: 'ended', step: stepOfTask(guide, index) - 1 };
+  if (task === undefined) {
+    // The end keeps the picture of the last stop.
+    const marked = (guide.tasks.at(-1) ?? guide).stops.at(-1)?.marks ?? null;
+    return { ...EMPTY_DISPLAY, phase: 'ended', step: stepOfTask(guide, index) - 1, marked };
+  }
   const { ask, hint = '' } = task;
   return {
     ...EMPTY_DISPLAY,

@@ -39,6 +39,8 @@ export interface GuideDisplay {
   readonly question: { readonly ask: string; readonly options: readonly string[] } | null;
   /** The correct option, set only at the stop where the run reveals it. */
   readonly right: number | null;
+  /** The server to highlight. */
+  readonly marked: NodeId | null;
 }
 
 export interface GuideState extends GuideDisplay {
@@ -74,7 +76,15 @@ export const INITIAL_PROGRESS: Progress = {
   missed: false,
   truth: null,
 };
-export const EMPTY_DISPLAY: GuideDisplay = { phase: 'going', say: '', hint: '', step: 0, question: null, right: null };
+export const EMPTY_DISPLAY: GuideDisplay = {
+  phase: 'going',
+  say: '',
+  hint: '',
+  step: 0,
+  question: null,
+  right: null,
+  marked: null,
+};
 
 /** The state before the first caption. */
 export const INITIAL_STATE: GuideState = { ...EMPTY_DISPLAY, answer: null, offers: [] };

@@ -26,12 +26,36 @@ export function raftPanels(
   run: readonly Moment[] = [],
 ): readonly Panel[] {
   const { world } = moment;
+  const logs = withConflicts(logsPanel(moment, observed, strings), world, observed);
   return [
-    withLostCommits(logsPanel(moment, observed, strings), world, observed, strings, run as readonly RaftMoment[]),
+    withLostCommits(logs, world, observed, strings, run as readonly RaftMoment[]),
     progressPanel(world, strings),
     sessionsPanel(world, strings),
     storesPanel(world, strings),
   ];
+}
+
+/** Two leaders of one term can commit different commands at one index, which the term's colour does not show. */
+function withConflicts(panel: LogPanel, { nodes }: RaftWorld, observed: RaftObserved): LogPanel {
+  // The observer keeps its reference store for as long as an index and a term identify a command.
+  if (observed.reference !== null) return panel;
+  const sideOf = (node: NodeId, { index, decision }: LogCell): LogCell['conflict'] => {
+    if (decision === undefined) return undefined;
+    const entry = entryAt(latestOf(nodes[node])!.log, index)!;
+    return entryText(entry) === committedAt(observed, index)!.value ? 'first' : 'later';
+  };
+  const contested = new Set<number>();
+  for (const { node, cells } of panel.rows) {
+    const commitIndex = memoryOf(nodes[node])?.commitIndex ?? 0;
+    for (const cell of cells)
+      if (cell.index <= commitIndex && sideOf(node, cell) === 'later') contested.add(cell.index);
+  }
+  if (contested.size === 0) return panel;
+  const rows = panel.rows.map((row) => ({
+    ...row,
+    cells: row.cells.map((cell) => (contested.has(cell.index) ? { ...cell, conflict: sideOf(row.node, cell) } : cell)),
+  }));
+  return { ...panel, rows };
 }
 
 /** The latest leader decides which entries are lost, even after it has stepped down or crashed. */

@@ -2,7 +2,7 @@
 import { X } from 'lucide-react';
 import { useLayoutEffect, useRef, type ReactNode, type RefObject } from 'react';
 import { useStore } from 'zustand';
-import { COURSE, SHORT_COURSE, type Lesson } from '#app/learn/course/course.ts';
+import { COURSE, type Lesson } from '#app/learn/course/course.ts';
 import { progressOf } from '#app/learn/course/progress.ts';
 import { openLesson } from '#app/learn/open/lesson.ts';
 import { courseStrings } from '#app/learn/course/strings/en.ts';
@@ -12,6 +12,7 @@ import controls from '#ui/shared/theme/controls.module.css';
 import { IconButton } from '#ui/shared/theme/IconButton.tsx';
 import { hasSubject, isSavedPage } from '#ui/shared/saved-page.ts';
 import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
+import { lessonHeading } from './headings.ts';
 import styles from './lesson.module.css';
 import type { LessonStep } from './lesson-step.ts';
 import { lessonStrings } from './strings/en.ts';
@@ -43,8 +44,7 @@ function useShortCourse({ core }: Lesson): boolean {
 export function useLessonHeading(lesson: Lesson): string {
   const strings = useStrings(lessonStrings);
   const { title } = useStrings(courseStrings).lessons[lesson.id];
-  const place = useShortCourse(lesson) ? SHORT_COURSE.findIndex(({ id }) => id === lesson.id) + 1 : 0;
-  return place > 0 ? strings.shortHeading(place, SHORT_COURSE.length, title) : strings.heading(lesson.number, title);
+  return lessonHeading(strings, lesson, title, useShortCourse(lesson));
 }
 
 export function LessonHead(props: Omit<Props, 'children'>) {

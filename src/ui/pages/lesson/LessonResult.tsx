@@ -7,6 +7,7 @@ import { GlossaryText } from '#ui/shared/glossary/GlossaryText.tsx';
 import controls from '#ui/shared/theme/controls.module.css';
 import { isSavedPage } from '#ui/shared/saved-page.ts';
 import { useLabState, useStrings } from '#ui/shared/use-lab.ts';
+import { resultHeadline } from './headings.ts';
 import styles from './lesson.module.css';
 import { useNextLesson, type ShownLesson } from './LessonFrame.tsx';
 import { lessonStrings } from './strings/en.ts';
@@ -24,7 +25,7 @@ interface Props {
 }
 
 export function LessonResult(props: Props) {
-  const { lesson, question, answer, showsOtherRun, again, close } = props;
+  const { lesson, question, answer, showsOtherRun = false, again, close } = props;
   const strings = useStrings(lessonStrings);
   const { why } = useStrings(courseStrings).lessons[lesson.id];
   const next = useNextLesson(lesson);
@@ -34,9 +35,9 @@ export function LessonResult(props: Props) {
     <div className={styles.result} onClickCapture={ignoreRepeated}>
       <div>
         <h3 className={styles.say} data-line="say" tabIndex={-1} aria-describedby={id} data-first>
-          {(answer === question.right ? strings.right : strings.outcome)(question.options[question.right]!)}
+          {resultHeadline(strings, question, answer, showsOtherRun)}
         </h3>
-        <p className={styles.hint}>{showsOtherRun ? strings.aboutFirstRun(question.ask) : question.ask}</p>
+        <p className={styles.hint}>{question.ask}</p>
         <Outcomes {...props} />
       </div>
       <p id={id} className={styles.why} data-line="why">

@@ -50,8 +50,8 @@ export const raftTexts = {
   },
   'why-majority': {
     question: {
-      ask: 'Each client will write its own value of x. Whose write succeeds?',
-      options: { largerSide: 'Only c2’s, on the larger side', both: 'Both' },
+      ask: 'With the rule off, each client writes its own value of x. Whose write succeeds?',
+      options: { largerSide: 'Only c2’s, on the larger side', both: 'Both writes succeed' },
     },
     stops: {
       split: 'The network splits into two servers and three. No message can cross.',
@@ -77,10 +77,11 @@ export const raftTexts = {
       moveServer: {
         ask: 'n1 and n2 need a third server for a majority. Give them n3.',
         button: 'Move n3 to their side',
+        now: 'n3, n4 and n5 committed x = 2. Now n1, n2 and n3 are the majority.',
         stops: {
           shared: {
-            say: 'Look at n3: it is in both majorities, so it has brought x = 2 along.',
-            more: 'Any two majorities share a server. It votes only for a leader that has what was committed.',
+            say: 'n3 is in both majorities: the one that committed x = 2, and the one that now elects it.',
+            more: 'Any two majorities share a server. On this side only n3 has x = 2, so only n3 can win.',
           },
         },
       },

@@ -42,7 +42,7 @@ export const lessons: { readonly [id in LessonId]: LessonTexts } = {
     aim: 'See what happens if fewer than half of the servers may decide.',
     background:
       'Raft normally needs three of these five servers to elect a leader or commit a write. In this run, that rule is off, and two are enough.',
-    why: 'Two groups of two need not share a server, so each can decide without hearing of the other. Any two majorities do share one: here, n3 was in both. That server cannot be on both sides of a split, and it carries what one majority has committed into the next.',
+    why: 'Two groups of two need not share a server, so both can decide. Any two majorities do share one. Here n3, n4 and n5 committed x = 2, and then n1, n2 and n3 elected a leader. n3 is in both groups, so the new leader has x = 2.',
   },
   'cluster-size': {
     title: 'A cluster of four',

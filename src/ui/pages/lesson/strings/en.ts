@@ -4,6 +4,7 @@ import { defineStrings } from '#model/language.ts';
 const en = {
   name: 'Lesson',
   heading: (number: number, title: string) => `Lesson ${number} · ${title}`,
+  unnumberedHeading: (title: string) => `Lesson · ${title}`,
   /** The short course numbers its own lessons. */
   shortHeading: (number: number, of: number, title: string) => `Lesson ${number} of ${of} · ${title}`,
   skip: 'Skip lesson',
@@ -14,6 +15,8 @@ const en = {
   yours: 'Your answer',
   right: (option: string) => `You were right: ${option}`,
   outcome: (option: string) => `The correct answer: ${option}`,
+  rightAboutFirstRun: (option: string) => `You were right about the first run: ${option}`,
+  outcomeOfFirstRun: (option: string) => `The answer for the first run: ${option}`,
   cameTrue: 'Correct',
   cameNot: 'Incorrect',
   alternative: 'See when this is right',
@@ -22,7 +25,6 @@ const en = {
   explainYourself: 'This link hides the explanation. Explain in your own words why this happened.',
   again: 'Ask again',
   explore: 'Explore',
-  aboutFirstRun: (question: string) => `The question was about the first run: “${question}”`,
   next: 'Next lesson',
   toChallenges: 'Go on to the challenges',
 };

@@ -50,6 +50,7 @@ export const Cell = memo(function Cell(props: CellProps) {
       data-subject={props.subject}
       data-fate={props.fate}
       data-lost-commit={props.isLostCommit}
+      data-conflict={props.conflict}
       data-weight={props.isLostCommit && LOSS_WEIGHT}
       data-removal={props.removal}
       data-fresh={emphasis === 'committed' || undefined}

@@ -12,6 +12,7 @@ import parts from '#ui/run/panels/kinds/parts/parts.module.css';
 import { panelStrings } from '#ui/run/panels/strings/en.ts';
 import { hasBareCells } from './columns.ts';
 import styles from './LogGrid.module.css';
+import { epochOfMark, type MarkedRow } from './marked-rows.ts';
 
 const MARKS: readonly string[] = ['match', 'next', 'unsynced', 'committed', 'applied'];
 
@@ -21,24 +22,24 @@ interface Props {
 }
 
 export interface KeyProps extends Props {
+  readonly rows: readonly MarkedRow[];
   readonly isCompact: boolean;
-  /** Some cell became final in this round. */
-  readonly hasFresh: boolean;
 }
 
-type KeyMark = 'colour' | 'committed' | Fates['marks'][number] | 'lostCommit' | 'unsynced' | 'fresh';
+type KeyMark = 'colour' | 'committed' | Fates['marks'][number] | 'lostCommit' | 'conflict' | 'unsynced' | 'fresh';
 
 /** The marks that are in the picture. Those that come and go most often are last, where they move no others. */
-function marksIn({ rows, fates, isCompact, hasFresh }: KeyProps): readonly KeyMark[] {
+function marksIn({ rows, fates, isCompact }: KeyProps): readonly KeyMark[] {
   const newest = rows.flatMap((row) => row.cells.slice(-1));
   const showsEpochs = (isCompact || hasBareCells(rows)) && newest.every(({ corner }) => corner === undefined);
   const marks: readonly (KeyMark | false)[] = [
     !showsEpochs && 'colour',
     (fates.used.has('committed') || fates.used.has('applied')) && 'committed',
     rows.some((row) => row.cells.some(({ isLostCommit }) => isLostCommit)) && 'lostCommit',
+    rows.some((row) => row.cells.some(({ conflict }) => conflict)) && 'conflict',
     ...fates.marks.filter((mark) => fates.used.has(mark)),
     rows.some(({ cells, syncing = [] }) => syncing.length > 0 || cells.at(-1)?.state === 'unsynced') && 'unsynced',
-    hasFresh && 'fresh',
+    rows.some(({ entries }) => entries.some(({ emphasis }) => emphasis === 'committed')) && 'fresh',
   ];
   return marks.filter((mark) => mark !== false);
 }
@@ -62,12 +63,12 @@ export function LogKey(props: KeyProps) {
   if (oldest === undefined) return null;
   const texts = { ...states, committed: key.final, safe: key.safe, unsynced: key.unsynced, fresh };
   return (
-    <p className={styles.key} style={sampleColour([oldest])} data-part="log-key">
+    <p className={styles.key} data-part="log-key">
       <span>{marks.includes('colour') ? key.colour(epoch) : key.number(epoch)}</span>
       {marks
         .filter((mark) => mark !== 'colour')
         .map((mark) => (
-          <span key={mark}>
+          <span key={mark} style={sampleColour([epochOfMark(rows, mark) ?? oldest])}>
             <KeySample {...{ mark, rows, oldest }} /> {texts[mark]}
           </span>
         ))}
@@ -99,6 +100,13 @@ interface SampleProps extends Pick<Props, 'rows'> {
 
 function KeySample({ mark, rows, oldest }: SampleProps) {
   if (mark === 'lostCommit') return <span className={cells.sample} data-lost-commit aria-hidden />;
+  if (mark === 'conflict')
+    return (
+      <span className={styles.epochs} aria-hidden>
+        <span className={cells.sample} data-conflict="first" />
+        <span className={cells.sample} data-conflict="later" />
+      </span>
+    );
   if (mark === 'fresh') return <span className={cells.sample} data-fresh aria-hidden />;
   if (mark === 'unsynced') return <Sample mark={mark} rows={rows} />;
   if (mark !== 'committed') return <FateSample mark={mark} />;

@@ -24,6 +24,7 @@ export interface CellContent extends Pick<LogCell, 'subject' | 'decision'>, Pick
   readonly state?: LogCell['state'] | 'mixed' | 'deleted';
   readonly fate?: MarkedEntry['fate'];
   readonly isLostCommit?: true | undefined;
+  readonly conflict?: LogCell['conflict'];
   /** Entries were removed here. It is a `loss` if one of them was committed. */
   readonly removal?: 'repair' | 'loss' | undefined;
 }
@@ -77,13 +78,14 @@ function describeEntry({ node, tone }: MarkedRow, entry: MarkedEntry, context: C
   const { strings, nameEpoch, isCompact, hasTwoLines, isAtRest, fits } = context;
   const { states } = strings;
   const { cell, fate, emphasis, overwritten: old } = entry;
-  const { epoch, label, state, subject, decision, isLostCommit } = cell;
+  const { epoch, label, state, subject, decision, isLostCommit, conflict } = cell;
   const corner = cornerOf(cell, context);
   const oldName = old && (old.label === '' || old.label === label ? (old.corner ?? nameEpoch(old.epoch)) : old.label);
   const former = cell.replaced ?? oldName;
   const was = former === undefined ? [] : [strings.was(former)];
   const lateCopy = cell.waitsForDisk && state !== 'unsynced' ? [states.unsynced] : [];
   const status = [states[state], ...lateCopy, ...(fate === 'safe' || fate === 'lost' ? [states[fate]] : []), ...was];
+  if (conflict !== undefined) status.push(states.conflict);
   // During Play, this would flash at every write. A leader's counter on the stage already says it.
   const isUnsynced = state === 'unsynced' && isAtRest && tone !== 'leading';
   const unsynced = isUnsynced || cell.waitsForDisk ? strings.notOnDisk : undefined;
@@ -96,7 +98,7 @@ function describeEntry({ node, tone }: MarkedRow, entry: MarkedEntry, context: C
     name: strings.entry(node, valueInPageNotation(cell.text), isLostCommit ? states.lostCommit : joinPhrases(status)),
     ...(isBare(cell, context) ? { text: corner } : { text: label, corner }),
     ...(hasTwoLines && tag !== undefined ? { tag } : { struck }),
-    ...{ epoch, state, fate, emphasis, subject, decision, isLostCommit },
+    ...{ epoch, state, fate, emphasis, subject, decision, isLostCommit, conflict },
     removal: classifyRemoval([entry], []),
   };
 }

@@ -70,7 +70,8 @@ export function foldColumns(
 /** A lost entry is struck out, whether or not another one has been committed at its index yet. */
 function isSameStatus(one: MarkedEntry, other: MarkedEntry): boolean {
   const isSameState = one.state === other.state || one.fate === 'lost';
-  return isSameState && one.fate === other.fate && one.cell.isLostCommit === other.cell.isLostCommit;
+  const isSameHarm = one.cell.isLostCommit === other.cell.isLostCommit && one.cell.conflict === other.cell.conflict;
+  return isSameState && one.fate === other.fate && isSameHarm;
 }
 
 function isSameLook(one: MarkedEntry, other: MarkedEntry): boolean {

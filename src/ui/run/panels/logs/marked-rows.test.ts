@@ -8,7 +8,7 @@ import { describeCell, describeSnapshot, type CellContext } from './cell-content
 import { foldColumns } from './folds.ts';
 import { labelColumn } from './labels.ts';
 import { findOnlyLogs } from './log-table.ts';
-import { markRows } from './marked-rows.ts';
+import { epochOfMark, markRows } from './marked-rows.ts';
 
 const context: CellContext = {
   strings: logs,
@@ -134,4 +134,13 @@ test('a snapshot that reaches beyond the discarded entries says where it ends', 
 test('joint and final configurations have different labels', { tags: 'slow' }, () => {
   const labels = rowsAtEnd('joint-consensus', 1_500)[2]!.cells.map(({ label }) => label);
   expect(labels.filter((label) => label.includes('new'))).toEqual(['old+new', 'new']);
+});
+
+test('a legend’s sample has the epoch of the cells that it explains', () => {
+  const logWith = (committed: number): LogRow => {
+    const log = row('n1', ['a', 'b', 'c'], committed);
+    return { ...log, cells: log.cells.map((cell) => ({ ...cell, epoch: cell.index })) };
+  };
+  const rows = markRows([logWith(2)], { before: [logWith(1)], actors: ['n1'] });
+  expect(['fresh', 'local', 'unsynced'].map((mark) => epochOfMark(rows, mark))).toEqual([2, 3, undefined]);
 });

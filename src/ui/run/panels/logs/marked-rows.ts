@@ -105,3 +105,13 @@ export function markRows(
     };
   });
 }
+
+/** The newest epoch that is drawn with a fate, with a state, or as `fresh`. A legend's sample takes its colour. */
+export function epochOfMark(rows: readonly MarkedRow[], mark: string): number | undefined {
+  const hasMark = ({ emphasis, fate, state }: MarkedEntry): boolean =>
+    mark === 'fresh' ? emphasis === 'committed' : mark === fate || mark === state;
+  // The cells of a server that is down are grey.
+  const coloured = rows.filter(({ tone }) => tone !== 'down');
+  const epochs = coloured.flatMap(({ entries }) => entries.findLast(hasMark)?.cell.epoch ?? []);
+  return epochs.length === 0 ? undefined : Math.max(...epochs);
+}

@@ -61,7 +61,7 @@ export function RulesOffLabel(props: LabelProps) {
     <div className={styles.label} data-part="rules-off" title={tip}>
       <ToggleLeft size={16} aria-hidden />
       <span className={styles.text} style={style}>
-        {strings.labels[kind]} <b>{title}</b>
+        {strings.labels[kind]} <b>{kind === 'switched-off' ? <s>{title}</s> : title}</b>
       </span>
       {canSwitch[0] && (
         <button type="button" className={controls.button} title={hint} onClick={() => switchOn(id)}>

@@ -19,6 +19,7 @@ export const logs = {
     open: 'not committed yet',
     lost: 'lost',
     lostCommit: 'committed, then lost',
+    conflict: 'conflicting commits',
   },
   was: (label: string) => `was ${label}`,
   deleted: 'deleted',

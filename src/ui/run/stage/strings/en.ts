@@ -74,7 +74,7 @@ const en = {
     minority: ' · no majority',
     none: 'no server',
   },
-  lost: (count: number) => `${count} lost`,
+  lost: (count: number) => `${quantity(count, 'message')} lost`,
   message: (type: string, from: string, to: string, held: boolean) =>
     `message ${type} from ${from} to ${to}${held ? ', held' : ''}`,
   /** Notifies `to` that its connection to `from` was lost. */

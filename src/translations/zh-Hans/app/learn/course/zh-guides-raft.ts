@@ -50,8 +50,8 @@ export const raftTexts = {
   },
   'why-majority': {
     question: {
-      ask: '两个客户端将各自写入不同的 x。谁的写入会成功？',
-      options: { largerSide: '只有较大一侧的 c2', both: '两个都成功' },
+      ask: '规则关闭时，两个客户端各自写入不同的 x。谁的写入会成功？',
+      options: { largerSide: '只有较大一侧的 c2', both: '两次写入都成功' },
     },
     stops: {
       split: '网络分成两侧，一侧 2 个节点，另一侧 3 个。消息无法跨越。',
@@ -77,10 +77,11 @@ export const raftTexts = {
       moveServer: {
         ask: 'n1、n2 还差一个节点才是多数派。把 n3 给它们。',
         button: '把 n3 移到它们一侧',
+        now: 'n3、n4、n5 提交了 x = 2。现在的多数派是 n1、n2、n3。',
         stops: {
           shared: {
-            say: '看 n3：它同时属于前后两个多数派，所以把 x = 2 带了过来。',
-            more: '任意两个多数派都有共同的节点。它只会投票给拥有已提交内容的节点。',
+            say: 'n3 同时属于两个多数派：提交 x = 2 的那个，和现在选它当 Leader 的这个。',
+            more: '任意两个多数派都有共同的节点。这一侧只有 n3 拥有 x = 2，所以只有它能当选。',
           },
         },
       },

@@ -5,6 +5,7 @@ import type { lessonStrings } from '#ui/pages/lesson/strings/en.ts';
 export const table = translate<typeof lessonStrings>('lesson', {
   name: '课程',
   heading: (number, title) => zh`第 ${number} 课 · ${title}`,
+  unnumberedHeading: (title) => `课程 · ${title}`,
   shortHeading: (number, of, title) => zh`第 ${number}/${of} 课 · ${title}`,
   skip: '跳过本课',
   skipHint: '进入下一课',
@@ -14,6 +15,8 @@ export const table = translate<typeof lessonStrings>('lesson', {
   yours: '你的答案',
   right: (option) => `答对了：${option}`,
   outcome: (option) => `正确答案：${option}`,
+  rightAboutFirstRun: (option) => `第一次运行的结果你答对了：${option}`,
+  outcomeOfFirstRun: (option) => `第一次运行的答案：${option}`,
   cameTrue: '正确',
   cameNot: '错误',
   alternative: '看看何时选它才对',
@@ -22,7 +25,6 @@ export const table = translate<typeof lessonStrings>('lesson', {
   explainYourself: '此链接隐藏了解释。请用自己的话说明为什么会这样。',
   again: '再答一次',
   explore: '自由探索',
-  aboutFirstRun: (question) => `问题针对的是第一次运行：“${question}”`,
   next: '下一课',
   toChallenges: '接着做挑战',
 });

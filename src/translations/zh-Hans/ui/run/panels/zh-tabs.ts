@@ -16,6 +16,7 @@ export const logs = {
     committed: '已提交',
     applied: '已提交并应用',
     lostCommit: '提交后丢失',
+    conflict: '提交的值相互冲突',
     doomed: '与已提交的条目冲突',
     safe: '不会丢失',
     open: '尚未提交',

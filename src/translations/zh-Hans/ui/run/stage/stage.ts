@@ -57,7 +57,7 @@ export const table = translate<typeof stageStrings>('stage', {
     minority: ' · 不足多数派',
     none: '没有节点',
   },
-  lost: (count) => zh`丢失 ${count} 条`,
+  lost: (count) => zh`丢失 ${count} 条消息`,
   message: (type, from, to, held) => zh`${from} 发给 ${to} 的 ${type} 消息${held ? '，已扣留' : ''}`,
   reset: (from, to, held) => zh`通知 ${to}：与 ${from} 的连接已断开${held ? '，通知已扣留' : ''}`,
   link: (a, b, conditions) => [zh`${a} 与 ${b} 之间的链路`, ...conditions].join('，'),
