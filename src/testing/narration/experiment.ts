@@ -22,8 +22,12 @@ export const ALL_ROUNDS = 40;
  */
 export type Step = number | string;
 
-export async function runExperiment(plugin: ProtocolPlugin, steps: readonly Step[]): Promise<Lab> {
-  const lab = await idleLab(plugin, openingScenario(plugin).scenario);
+export async function runExperiment(
+  plugin: ProtocolPlugin,
+  steps: readonly Step[],
+  scenario = openingScenario(plugin).scenario,
+): Promise<Lab> {
+  const lab = await idleLab(plugin, scenario);
   for (const step of [...steps, ALL_ROUNDS]) {
     if (typeof step === 'number') await pressNextRound(lab, step);
     else if (step === 'Lose') await loseMessages(lab);
