@@ -58,6 +58,8 @@ export interface Layout extends Room, Placement {
   readonly spares?: readonly NodeId[];
   /** The names in the servers' circles, if the arrangement shortens them itself. */
   readonly labels?: ReadonlyMap<NodeId, string>;
+  /** The boxes of the sites, which a counter avoids if it can. */
+  readonly enclosures?: readonly Box[];
   /** Routes go around other servers, as they always do on `grounds`. */
   readonly hasDetours?: true;
   /** The control point of the route between two nodes, if the arrangement bends it. */

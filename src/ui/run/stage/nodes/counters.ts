@@ -140,10 +140,10 @@ function formsOf(counter: Counter, { isLarge, small }: Type): readonly CounterFo
 }
 
 /**
- * In px of distance: a smaller form, two rows without their headings, a place on a route of the node's own messages, and
- * one nearer to another server.
+ * In px of distance: a smaller form, two rows without their headings, a place on a route of the node's own messages, one
+ * nearer to another server, and one that touches the box of a site.
  */
-const COST = { smaller: 70, unlabelled: 200, ownRoute: 150, clientRoute: 45, stranger: 60 } as const;
+const COST = { smaller: 70, unlabelled: 200, ownRoute: 150, clientRoute: 45, stranger: 60, site: 200 } as const;
 const DIRECTIONS = Array.from({ length: 24 }, (_, i) => ({
   x: Math.cos((i * Math.PI) / 12),
   y: Math.sin((i * Math.PI) / 12),
@@ -187,7 +187,7 @@ function placesBeside({ place, summary }: Figure, size: Size, layout: Layout, ta
           (other.shape === 'circle' && gapTo(other) < gapTo(place) ? COST.stranger : 0),
         Math.abs(gapTo(place) - place.halfWidth - 24) * (gap === GAP_PAST_OUTCOME ? 0.5 : 1),
       );
-      return [{ box, cost }];
+      return [{ box, cost: cost + (isFree(padded, layout.enclosures ?? [], padded) ? 0 : COST.site) }];
     }),
   );
 }

@@ -3,6 +3,8 @@ import { describe, expect, test } from 'vitest';
 import { overlap, type Box, type Size } from '#base/geometry.ts';
 import { contains, isFree, outlineOf } from '#ui/run/stage/geometry/free-space.ts';
 import { areaOf, roomOf } from '#ui/run/stage/geometry/layout.ts';
+import { placeCounters } from '#ui/run/stage/nodes/counters.ts';
+import type { Figure } from '#ui/run/stage/nodes/figures.ts';
 import type { Site } from './contents.ts';
 import { layoutSites, type SiteLayout } from './layout.ts';
 import { partitionSites, placeSideLabel } from './partition.ts';
@@ -182,3 +184,22 @@ test('a site that is too narrow for its side’s label has it outside its box', 
     expect(isFree(placed, boxes, areaOf(layout))).toBe(true);
   }
 });
+
+test.each([[[2, 2, 1]], [[1, 2, 2]], [[3, 3, 1]], [[3, 2]]])(
+  'in %j on a desktop, a counter covers no site’s box',
+  (counts) => {
+    const counter = { unit: 'ack', nodes: [], need: 3, of: 5 };
+    const { layout, boxes, lines } = place(DESKTOP, sitesOf(counts));
+    const taken = [
+      ...boxes.map(({ title }) => title),
+      ...lines.flatMap(({ label }) => label ?? []),
+      ...Object.values(layout.places).flatMap((one) => outlineOf(one, layout.crown, layout.tagWidth)),
+    ];
+    for (const server of layout.servers) {
+      const figure = { id: server.id, place: server, look: {}, summary: { counter } } as unknown as Figure;
+      const [placed] = placeCounters([figure], null, layout, taken);
+      const covered = boxes.filter((box) => overlap(box, placed!) > 0);
+      expect(covered, server.id).toEqual([]);
+    }
+  },
+);
