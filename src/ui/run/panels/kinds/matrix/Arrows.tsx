@@ -8,13 +8,15 @@ import { curvedPath, pointOf, type Places } from './places.ts';
 
 interface Props extends Pick<MatrixPanel, 'arrows' | 'rows' | 'columns'> {
   readonly places: Places;
+  readonly headings: readonly number[];
 }
 
-export function Arrows({ arrows, rows, columns, places }: Props) {
+export function Arrows({ arrows, rows, columns, places, headings }: Props) {
   const { matrix: strings } = useStrings(kindStrings);
   const head = useId();
   const drawn = arrows.flatMap(({ from, to, text }, index) => {
-    const [start, end] = [pointOf(from, rows, columns, places), pointOf(to, rows, columns, places)];
+    const start = pointOf(from, rows, columns, places, headings);
+    const end = pointOf(to, rows, columns, places, headings);
     return start === null || end === null ? [] : [{ key: `${index} ${text}`, text, path: curvedPath(start, end) }];
   });
   if (drawn.length === 0) return null;

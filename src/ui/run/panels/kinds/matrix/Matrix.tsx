@@ -3,8 +3,12 @@
  * header shows the chosen values. Only the visible columns are drawn. The matrix is one tab stop, and arrow keys move
  * within it.
  */
-import { useRef, useState } from 'react';
+import { Fragment, useRef, useState } from 'react';
+import { bySide } from '#app/run/sides.ts';
 import type { MatrixCell, MatrixPanel } from '#model/panels/panels.ts';
+import { sitesIn } from '#model/sites.ts';
+import { useNow } from '#ui/run/now.ts';
+import { SITE_HEADING_PX, SiteHeading } from '#ui/run/panels/kinds/parts/SiteHeading.tsx';
 import { Key } from '#ui/run/panels/kinds/parts/Key.tsx';
 import { PanelLegend, Sample } from '#ui/run/panels/kinds/parts/PanelLegend.tsx';
 import { ToNewest } from '#ui/run/panels/logs/ToNewest.tsx';
@@ -76,7 +80,9 @@ const MAX_ZOOM = 1.35;
 /** `explained` shows the legend. */
 export function Matrix({ panel, explained }: { readonly panel: MatrixPanel; readonly explained: boolean }) {
   const { matrix: strings } = useStrings(kindStrings);
-  const { rows, columns, corner, arrows } = panel;
+  const { columns, corner, arrows } = panel;
+  const grouped = bySide(panel.rows, {}, sitesIn(useNow().world.network));
+  const rows = grouped.map(({ row }) => row);
   const [total, setTotal] = useState(CELL);
   const scroller = useRef<HTMLDivElement>(null);
   const sight = useWindow(scroller, HEADER, CELL, total);
@@ -121,15 +127,17 @@ export function Matrix({ panel, explained }: { readonly panel: MatrixPanel; read
             onKeyDown={onKeyDown}
           >
             <Head corner={corner} columns={columns} places={places} stretch={stretch} active={activeIn(HEADS)} />
-            {rows.map((row, number) => (
-              <Row
-                key={row.node}
-                {...{ row, number, corner, columns, places, stretch, firstVisible }}
-                active={activeIn(number)}
-              />
+            {grouped.map(({ row, site }, number) => (
+              <Fragment key={row.node}>
+                {site && <SiteHeading site={site} />}
+                <Row {...{ row, number, corner, columns, places, stretch, firstVisible }} active={activeIn(number)} />
+              </Fragment>
             ))}
           </div>
-          <Arrows arrows={arrows} rows={rows} columns={columns} places={places} />
+          <Arrows
+            {...{ arrows, rows, columns, places }}
+            headings={grouped.map(({ site }) => (site ? SITE_HEADING_PX : 0))}
+          />
         </div>
       </div>
       <ToNewest window={sight} total={width} top={10} />

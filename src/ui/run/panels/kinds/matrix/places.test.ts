@@ -40,6 +40,7 @@ test('arrows end at the centre of a cell or header, and have no end if it does n
     x: HEADER + 2 * CELL + 27,
     y: HEAD + 1.5 * ROW,
   });
+  expect(pointOf({ row: 'n2', column: 3 }, rows, slots, places, [18, 18])?.y).toBe(HEAD + 36 + 1.5 * ROW);
   expect(pointOf({ row: null, column: 2 }, rows, slots, places)?.y).toBeLessThan(HEAD);
   expect([
     pointOf({ row: 'n9', column: 2 }, rows, slots, places),

@@ -3,6 +3,7 @@
  * number.
  */
 import type { Point } from '#base/geometry.ts';
+import { sum } from '#base/numbers.ts';
 import type { MatrixColumn, MatrixPlace, MatrixRow } from '#model/panels/panels.ts';
 
 /** Sizes in px. The style sheet uses the same values. */
@@ -46,19 +47,23 @@ export function visibleColumns(
   return { from: Math.max(0, first), to: Math.min(count - box, end) };
 }
 
-/** Returns the centre of a cell or column header, or null if the row or column does not exist. */
+/**
+ * Returns the centre of a cell or column header, or null if the row or column does not exist. `headings` has the height
+ * of the heading above each row.
+ */
 export function pointOf(
   { row, column }: MatrixPlace,
   rows: readonly MatrixRow[],
   columns: readonly MatrixColumn[],
   { box }: Places,
+  headings: readonly number[] = [],
 ): Point | null {
   const across = columns.findIndex(({ key }) => key === column);
   const down = row === null ? -1 : rows.findIndex(({ node }) => node === row);
   if (across < 0 || (row !== null && down < 0)) return null;
   return {
     x: HEADER + (across + box) * CELL + (CELL - 2) / 2,
-    y: row === null ? HEAD - 14 : HEAD + down * ROW + ROW / 2,
+    y: row === null ? HEAD - 14 : HEAD + sum(headings.slice(0, down + 1)) + down * ROW + ROW / 2,
   };
 }
 
