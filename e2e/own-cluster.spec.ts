@@ -9,6 +9,7 @@ test('three regions take three clicks, and a step on a site follows it into a ne
   await page.getByRole('button', { name: '3 servers' }).click();
   await page.getByRole('menuitem', { name: 'Your own cluster…' }).click();
   await dialog.getByRole('combobox', { name: 'Timeouts' }).selectOption('Like etcd');
+  await expect(dialog).toContainText('Election timeout T: 1000 ms · Heartbeat interval: 100 ms');
   await dialog.getByRole('button', { name: 'Run it' }).click();
   await expect(lab.node('iad-1')).toBeVisible();
   await page.evaluate(() => window.lab.choose({ type: 'crash', node: 'zone:Dublin' }, 100));
@@ -19,7 +20,8 @@ test('three regions take three clicks, and a step on a site follows it into a ne
     .getByRole('textbox', { name: /^Sites/ })
     .fill('Frankfurt: fra-1 fra-2\nDublin: dub-1 dub-2 dub-3\nVirginia: iad-1');
   await expect(dialog.getByRole('status').getByRole('paragraph')).toHaveText('No majority is left without Dublin.');
-  await dialog.getByRole('button', { name: 'Repeat 1 step on it' }).click();
+  await expect(dialog).toContainText('repeats what you have done so far');
+  await dialog.getByRole('button', { name: 'Run it' }).click();
   await expect(lab.node('dub-3')).toHaveAccessibleName(/down|crashed/);
 
   await lab.command('New scenario');

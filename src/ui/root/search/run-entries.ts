@@ -13,7 +13,7 @@ import { withLabel } from '#base/prose.ts';
 import { nodesOf } from '#model/choice-nodes.ts';
 import type { Language } from '#model/language.ts';
 import { print } from '#model/text.ts';
-import { openRunDialog } from '#ui/pages/tools/open-run-dialog.ts';
+import { openRunDialog, returnToRun } from '#ui/pages/tools/open-run-dialog.ts';
 import { toolsStrings } from '#ui/pages/tools/strings/en.ts';
 import { commands, isAvailable, worksOnPage } from '#ui/root/commands/commands.ts';
 import { routes } from '#ui/root/routes.ts';
@@ -25,6 +25,9 @@ import { shownKey } from '#ui/shared/command.ts';
 import { createEntry, type Entry } from './entry.ts';
 import { propertyEntries } from './protocol-entries.ts';
 import { searchStrings } from './strings/en.ts';
+
+/** People arrive with a cluster in mind, so these commands are also offered on pages that cover the run. */
+const STARTING_POINTS: ReadonlySet<string> = new Set(['cluster', 'survive']);
 
 export function runEntries(state: LabState, can: Capabilities): readonly Entry[] {
   const { language, plugin } = state;
@@ -48,14 +51,15 @@ function commandEntries(state: LabState, can: Capabilities): readonly Entry[] {
     .filter(({ id }) => id !== 'compare' || state.embedded) // Elsewhere it is listed as a tool.
     .flatMap(({ id, label, keys: [key] = [], run }) => {
       const route = routes.find(({ name }) => name === id);
-      if (route === undefined && !worksOnPage({ id }, state)) return [];
+      const needsRun = route === undefined && !worksOnPage({ id }, state);
+      if (needsRun && !STARTING_POINTS.has(id)) return [];
       const kind =
         route === undefined ? 'command' : route.section === 'tools' && route.path !== 'tools' ? 'tool' : 'page';
       return createEntry(language, kind, route === undefined ? id : route.path.replace('tools/', '') || 'home', {
         title: label[language],
         description: route === undefined ? '' : (descriptions[route.path.replace('tools/', '') || 'home'] ?? ''),
         ...(key !== undefined && state.page === null && { shortcut: shownKey(shellStrings[language], key) }),
-        opens: run,
+        opens: needsRun ? (lab) => void returnToRun(lab).then(() => run(lab)) : run,
       });
     });
 }

@@ -17,7 +17,7 @@ const en = {
   noSites: 'No sites',
   sites: 'Sites and their servers, one site per line',
   siteHint: 'Begin each line with a site and a colon, as in “Dublin: dub-1 dub-2”.',
-  spareHint: 'Put spare servers in parentheses.',
+  spareHint: 'A server in parentheses is a spare: it is not a member until you add it.',
   roundTrips: 'Round trips in ms, as ping shows them',
   client: (id: string) => `Client ${id}`,
   noClient: 'None',
@@ -55,7 +55,8 @@ const en = {
     noDistance: 'enter this round trip',
     badDistance: (most: number) => `enter a number up to ${most}`,
   },
-  submit: (steps: number): string => (steps === 0 ? 'Run it' : `Repeat ${quantity(steps, 'step')} on it`),
+  repeatsSteps: 'The run starts again with this cluster, and repeats what you have done so far.',
+  submit: 'Run it',
 };
 
 export const clusterStrings = defineStrings('own-cluster', en);

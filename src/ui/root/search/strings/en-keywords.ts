@@ -138,9 +138,10 @@ export const keywords: { readonly [id: string]: string | undefined } = {
   'command:restart': 'restart this scenario, start over',
   'command:steps': 'change an earlier action, repeat a fault, flapping link, copy as a plan',
   'command:cluster':
-    'sites, regions, data centres, datacenter, availability zones, multi-region, server names, round trip, like etcd, like ZooKeeper',
+    'sites, regions, data centres, datacenter, availability zones, multi-region, server names, round trip, like etcd, like ZooKeeper, my cluster, etcd members, etcd members in Frankfurt Dublin Virginia',
   'command:summary': 'outage, downtime, how long did writes stop, write time, copy as Markdown, report',
-  'command:survive': 'any single failure, fault tolerance, lose a site, lose a region, failover time',
+  'command:survive':
+    'any single failure, fault tolerance, lose a site, lose a region, failover time, three or five members, three or five servers, how many servers can fail',
   'command:network': 'packet loss',
   'command:help': 'keyboard shortcuts',
   'command:opening': 'what is consensus, getting started',

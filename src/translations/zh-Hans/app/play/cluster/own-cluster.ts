@@ -18,7 +18,7 @@ export const table = translate<typeof clusterStrings>('own-cluster', {
   noSites: '不分站点',
   sites: '站点及其节点，每行一个站点',
   siteHint: '每行以站点名和冒号开头，例如“Dublin: dub-1 dub-2”。',
-  spareHint: '备用节点写在括号里。',
+  spareHint: '括号里的是备用节点：添加之后才会成为集群成员。',
   roundTrips: '往返时间（ms），即 ping 显示的时间',
   client: (id) => zh`客户端 ${id}`,
   noClient: '无',
@@ -54,5 +54,6 @@ export const table = translate<typeof clusterStrings>('own-cluster', {
     noDistance: '请填写往返时间',
     badDistance: (most) => `请填写不超过 ${most} 的数字`,
   },
-  submit: (steps) => (steps === 0 ? '运行' : `在新集群上重复 ${steps} 步`),
+  repeatsSteps: '运行将在这个集群上重新开始，并重复你已做过的操作。',
+  submit: '运行',
 });
