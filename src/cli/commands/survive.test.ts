@@ -64,7 +64,7 @@ test('the text says what its figures measure, and what the table assumes', async
   const [slowest] = cells.toSorted((a, b) => b.outageMs!.median - a.outageMs!.median);
   const lines = markdown.split('\n');
   expect(lines[0]).toContain(
-    `With no failure, a write from Frankfurt takes ${Math.min(...healthy)} to ${Math.max(...healthy)} ms`,
+    `With no failure, a write from Frankfurt takes ${Math.min(...healthy)} to ${Math.max(...healthy)} ms, depending on where the leader is.`,
   );
   expect(lines[0]!.toLowerCase()).toContain(
     `if ${slowest!.failure.toLowerCase()}, with a median outage of about ${roughDuration(slowest!.outageMs!.median)}.`,
@@ -75,7 +75,8 @@ test('the text says what its figures measure, and what the table assumes', async
   expect(lines.at(-1)).toMatch(
     /round trips Frankfurt–Dublin 25 ms, Frankfurt–Virginia 90 ms, Dublin–Virginia 70 ms\..*simulated times.*clients stay up/,
   );
-  expect((await survive('raft', { servers: 3, seeds: 1 })).markdown).toContain('one-way latency 8–20 ms.');
+  const withoutSites = await survive('raft', { servers: 3, seeds: 3 });
+  expect(withoutSites.markdown).toMatch(/a write takes \d+ to \d+ ms\..*one-way latency 8–20 ms\./s);
 });
 
 test('ZAB notices a crash at once and a lost site late, and writes past a stuck disk', async () => {

@@ -36,12 +36,14 @@ function describeMargin({ cluster, leaderSites, margin }: Survey, language: Lang
 }
 
 function describeWriteTime({ cluster, cells }: Survey, language: Language): readonly string[] {
-  const times = cells.flatMap(({ failure, writeMs }) =>
-    failure.kind === 'none' && writeMs !== null ? [writeMs.min, writeMs.max] : [],
-  );
+  const times = cells.flatMap(({ failure, writeMs }) => (failure.kind === 'none' ? (writeMs ?? []) : []));
   if (times.length === 0) return [];
   const site = cluster.sites?.of[cluster.clients[0]!] ?? null;
-  return [survivalStrings[language].details.writeTime(site, Math.min(...times), Math.max(...times))];
+  const minMs = Math.min(...times.map(({ min }) => min));
+  const maxMs = Math.max(...times.map(({ max }) => max));
+  // A range within one column comes from varying latencies.
+  const dependsOnLeader = times.every(({ min, max }) => min > minMs || max < maxMs);
+  return [survivalStrings[language].details.writeTime(site, minMs, maxMs, dependsOnLeader)];
 }
 
 function describeOutages({ cells }: Survey, language: Language): readonly string[] {

@@ -33,8 +33,8 @@ export const table = translate<typeof survivalStrings>('survival', {
   details: {
     otherFailures: (count) => zh`另有 ${count} 种故障也会让写入中断。`,
     timeoutsTooShort: '请试试更长的超时时间。',
-    writeTime: (site, minMs, maxMs) =>
-      zh`没有故障时，${site === null ? '' : zh`来自 ${site} 的`}写入耗时 ${minMs === maxMs ? `${minMs} ms` : `${minMs} 至 ${maxMs} ms，取决于 Leader 的位置`}。`,
+    writeTime: (site, minMs, maxMs, dependsOnLeader) =>
+      zh`没有故障时，${site === null ? '' : zh`来自 ${site} 的`}写入耗时 ${minMs === maxMs ? minMs : `${minMs} 至 ${maxMs}`} ms${dependsOnLeader ? '，取决于 Leader 的位置' : ''}。`,
     outage: (slowest, medianMs, worstMs) =>
       zh`${clauseOf(slowest)}时恢复最慢，中断时长的中位数约为 ${roughDuration(medianMs)}。所有故障中最差的一次运行为 ${roughDuration(worstMs)}。`,
   },
