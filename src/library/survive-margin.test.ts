@@ -48,9 +48,9 @@ const LAYOUTS: readonly (readonly ['raft' | 'zab' | 'multi-paxos', SurviveOption
 ];
 
 describe.each(LAYOUTS)('the margin of %s (%#)', (protocol, options, text) => {
-  async function canWriteWithout(down: readonly string[]): Promise<boolean> {
+  function canWriteWithout(down: readonly string[]): boolean {
     const plan = [...down.map((name) => `3s crash ${name}`), '8s request c1 put x 1'].join('; ');
-    const { operations } = await run(protocol, { ...options, plan, until: 14_000 });
+    const { operations } = run(protocol, { ...options, plan, until: 14_000 });
     return operations.some(({ outcome }) => outcome === 'ok');
   }
 
@@ -59,14 +59,14 @@ describe.each(LAYOUTS)('the margin of %s (%#)', (protocol, options, text) => {
     expect(markdown).toContain(` ${text} With no failure`);
     const { voters, canFail, afterSiteLoss } = margin!;
     for (const order of [voters, voters.toReversed()]) {
-      expect(await canWriteWithout(order.slice(0, canFail))).toBe(true);
-      expect(await canWriteWithout(order.slice(0, canFail + 1))).toBe(false);
+      expect(canWriteWithout(order.slice(0, canFail))).toBe(true);
+      expect(canWriteWithout(order.slice(0, canFail + 1))).toBe(false);
     }
     for (const { site, canFail: more } of afterSiteLoss) {
       const members = (options.servers as Record<string, readonly string[]>)[site]!;
       const others = voters.filter((id) => !members.includes(id));
-      expect(await canWriteWithout([site, ...others.slice(0, more)]), site).toBe(true);
-      expect(await canWriteWithout([site, ...others.slice(0, more + 1)]), site).toBe(false);
+      expect(canWriteWithout([site, ...others.slice(0, more)]), site).toBe(true);
+      expect(canWriteWithout([site, ...others.slice(0, more + 1)]), site).toBe(false);
     }
   });
 });

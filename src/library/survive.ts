@@ -2,7 +2,8 @@
 import { survivalStrings } from '#app/play/summary/strings/en-survival.ts';
 import { describeSurvey, surveyMarkdown } from '#app/play/summary/survival-text.ts';
 import { runToEnd } from '#base/run-to-end.ts';
-import { DEFAULT_SEEDS, surveyFailures, survivesAll, type Cell, type Survey } from '#checks/survival/survey.ts';
+import type { Cell } from '#checks/survival/cell.ts';
+import { DEFAULT_SEEDS, surveyFailures, survivesAll, type Survey } from '#checks/survival/survey.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Scenario } from '#model/trace.ts';
 import { writeRuleOf } from '#model/write-rule.ts';

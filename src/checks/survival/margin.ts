@@ -3,8 +3,9 @@ import { WriterFinder } from '#checks/summary/writer.ts';
 import { replay } from '#kernel/replay.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { NodeId } from '#model/protocol.ts';
+import type { Scenario } from '#model/trace.ts';
+import type { Cell } from './cell.ts';
 import { serversBySite } from './failures.ts';
-import type { Cell, Survey } from './survey.ts';
 
 export interface Margin {
   /** The servers that count towards a quorum. */
@@ -17,7 +18,10 @@ export interface Margin {
 }
 
 /** Returns null if the runs show that a quorum is not enough, as when the timeouts are too short for the distances. */
-export function findMargin(plugin: ProtocolPlugin, { cluster, cells }: Survey): Margin | null {
+export function findMargin(
+  plugin: ProtocolPlugin,
+  { cluster, cells }: { readonly cluster: Scenario; readonly cells: readonly Cell[] },
+): Margin | null {
   const healthy = cells.find(({ failure, verdict }) => failure.kind === 'none' && verdict === 'survives');
   if (healthy === undefined || cells.some(failsDespiteQuorum)) return null;
   const { world } = replay(plugin.protocol, healthy.traces!.median.trace).at(-1)!;

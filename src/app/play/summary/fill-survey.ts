@@ -7,8 +7,9 @@ import { completeSettings } from '#kernel/initial-world.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Scenario } from '#model/trace.ts';
 
+export type { Cell, CellRun } from '#checks/survival/cell.ts';
 export type { Failure } from '#checks/survival/failures.ts';
-export { hasFailed, survivesAll, type Cell, type CellRun, type Survey } from '#checks/survival/survey.ts';
+export { hasFailed, survivesAll, type Survey } from '#checks/survival/survey.ts';
 
 /** Scenarios with the same key have the same table. */
 export function surveyKeyOf({ protocol }: ProtocolPlugin, scenario: Scenario): string {

@@ -1,8 +1,9 @@
 /** Says what a cluster survives, for the page and as Markdown. */
 import { roughDuration } from '#base/english.ts';
 import { joinSentences, withFullStop } from '#base/prose.ts';
+import type { Cell } from '#checks/survival/cell.ts';
 import type { Failure } from '#checks/survival/failures.ts';
-import { hasFailed, type Cell, type Survey } from '#checks/survival/survey.ts';
+import { hasFailed, type Survey } from '#checks/survival/survey.ts';
 import type { Language } from '#model/language.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { describeAssumptions } from './cluster-text.ts';
