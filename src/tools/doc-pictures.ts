@@ -207,7 +207,7 @@ const PICTURES: { readonly [file: string]: (page: Page) => Promise<Uint8Array> }
   'paused-holder.png': screenshotAfter(pauseHolder, { width: 1_200, height: 750 }),
   'store.png': screenshotAfter(openStore, { width: 1_200, height: 800 }),
   'code.png': screenshotAfter(openCode, { width: 1_366, height: 650 }),
-  'survival.png': screenshotAfter(planCluster, { width: 1_200, height: 690 }),
+  'survival.png': screenshotAfter(planCluster, { width: 1_200, height: 730 }),
   'placement.png': screenshotAfter(openPlacement, { width: 1_200, height: 750 }),
   ...Object.fromEntries(
     PAGES_WITH_WALKS.map((name) => [`${name}.png`, screenshotAfter((page) => followWalk(page, name), WALK_WINDOW)]),

@@ -1,14 +1,13 @@
 /** Finds out whether an old run fails because of a bug in the lab, by repeating its actions with the corrected code. */
-import { resultsAt } from '#app/narration/verdicts/outcome-at.ts';
 import { carryOver } from '#app/play/repeat/carry-over.ts';
 import type { Branch } from '#app/run/branch.ts';
 import { replayInSlices } from '#app/run/replay-in-slices.ts';
 import { items } from '#base/sequence.ts';
 import { withUncorrected } from '#model/corrections.ts';
 import { relevantCorrections } from '#model/relevant-corrections.ts';
-import type { OpId } from '#model/protocol.ts';
 import type { Trace } from '#model/trace.ts';
 import { isOverLimit, LIMITS } from '#model/world.ts';
+import { failuresOf, hasFailures, type Failures } from './failures.ts';
 
 export interface PassingRerun {
   /** The correction whose absence explains the failure, or null if the rerun may have passed by luck. */
@@ -17,27 +16,8 @@ export interface PassingRerun {
   readonly corrected: Trace;
 }
 
-interface Failures {
-  readonly violated: readonly string[];
-  /** Properties that failed without being guaranteed. */
-  readonly excused: readonly string[];
-  readonly operations: readonly OpId[];
-}
-
 /** A corrected run continues this much longer, so that a failure that only comes a little later does not count as fixed. */
 const GRACE_MS = 1_000;
-
-export function failuresOf(branch: Branch): Failures {
-  const seq = branch.moments.length - 1;
-  const failed = resultsAt(branch, seq).filter(({ failure }) => failure !== null);
-  return {
-    violated: failed.filter(({ state }) => state === 'violated').map(({ name }) => name),
-    excused: failed.filter(({ state }) => state !== 'violated').map(({ name }) => name),
-    operations: items(branch.histories[seq]!.operations).flatMap(({ op, returned }) =>
-      returned === null || returned.outcome === 'ok' ? [] : [op],
-    ),
-  };
-}
 
 /** Returns null if the run does not fail, if it also fails with the corrections, or if that cannot be told. */
 export async function findPassingRerun(branch: Branch): Promise<PassingRerun | null> {
@@ -47,7 +27,7 @@ export async function findPassingRerun(branch: Branch): Promise<PassingRerun | n
   const relevant = relevantCorrections(uncorrected, scenario, hasFilledNetwork);
   if (relevant.length === 0 || origin !== undefined) return null;
   const failures = failuresOf(branch);
-  if (Object.values(failures).flat().length === 0 || isExplainedByRule(branch, failures)) return null;
+  if (!hasFailures(branch) || isExplainedByRule(branch, failures)) return null;
   const corrected = await passingRun(branch, failures, []);
   if (corrected === null) return null;
   // An irrelevant correction can still change the timing, which must not be the only reason why the run passes.

@@ -1,6 +1,7 @@
 /** Offers the current code for an old run that fails, and says so if a bug in the lab is to blame. */
 import { useEffect, useState } from 'react';
-import { failuresOf, findPassingRerun, type PassingRerun } from '#app/play/diagnosis/lab-bug.ts';
+import { failuresOf } from '#app/play/diagnosis/failures.ts';
+import { findPassingRerun, type PassingRerun } from '#app/play/diagnosis/lab-bug.ts';
 import { diagnosisStrings } from '#app/play/diagnosis/strings/en.ts';
 import { cutAfter } from '#app/run/branch.ts';
 import controls from '#ui/shared/theme/controls.module.css';

@@ -66,7 +66,7 @@ export const logs = {
   /** The short legend. */
   key: {
     final: 'committed',
-    safe: 'cannot be lost, but not known here as committed',
+    safe: 'cannot be lost, not committed here',
     unsynced: 'not on disk yet',
     colour: (epoch: string) => `Colour: the ${epoch}`,
     number: (epoch: string) => `Number: the ${epoch}`,
