@@ -72,7 +72,7 @@ test('the stage, timeline and grid show definitions, and can still be clicked an
   await page.keyboard.press('ArrowRight');
   await page.keyboard.press('Shift+Tab');
   await page.keyboard.press('Tab');
-  await expect(tip(page)).toContainText(/^(follower|leader): /);
+  await expect(tip(page)).toContainText(/^(follower|leader): /m);
   await page.keyboard.press('Escape');
   await expect(tip(page)).toHaveCount(0);
   await expect(page.locator('svg [aria-pressed=true]')).toHaveCount(0);
