@@ -13,12 +13,14 @@ import { openDialog, readTexts, saved } from './picture-dialog.ts';
 
 test.use({ viewport: { width: 1280, height: 720 }, contextOptions: { reducedMotion: 'reduce' } });
 
+const HEIGHTS_PX = [800, 720];
+
 const linkTo = async (form: object): Promise<string> => `#${(await linkToHandout(await handoutFrom(form))).fragment}`;
 const heightOf = async (part: Locator): Promise<number> => (await part.boundingBox())!.height;
 const mainOf = (page: Page): Locator => page.getByRole('main');
 
 async function expectWholeText(page: Page, part: Locator): Promise<void> {
-  for (const height of [800, 720]) {
+  for (const height of HEIGHTS_PX) {
     await page.setViewportSize({ width: 1280, height });
     await expect.poll(() => findClippedText(part), `at a height of ${height} px`).toEqual([]);
   }
@@ -80,20 +82,22 @@ test('a long rule that is off is presented on one line, beside the title of the 
   expect(x + width).toBeLessThan((await page.getByRole('button', { name: /^History/ }).boundingBox())!.x);
 });
 
-test('both runs’ sentences are whole at every round of a comparison', async ({ lab, page }) => {
-  await lab.open('#/raft/election-and-write');
-  await lab.command('Compare with');
-  await page.getByRole('radio', { name: 'Ready-made pair' }).check();
-  await page.getByRole('combobox', { name: 'Ready-made pair' }).selectOption('figure-8-broken');
-  await page.getByRole('button', { name: 'Compare', exact: true }).click();
-  await expect(lab.node('n1')).toHaveCount(2);
-  const ending = page.locator('[data-part=round][data-kind=ending]');
-  const narration = page.locator('[data-part=pane]:has(> [data-part=round])');
-  while (!(await ending.isVisible())) {
-    await lab.goOn();
-    await expectWholeText(page, narration);
-  }
-});
+for (const height of HEIGHTS_PX)
+  test(`at ${height} px, both runs’ sentences are whole at every round of a comparison`, async ({ lab, page }) => {
+    await page.setViewportSize({ width: 1280, height });
+    await lab.open('#/raft/election-and-write');
+    await lab.command('Compare with');
+    await page.getByRole('radio', { name: 'Ready-made pair' }).check();
+    await page.getByRole('combobox', { name: 'Ready-made pair' }).selectOption('figure-8-broken');
+    await page.getByRole('button', { name: 'Compare', exact: true }).click();
+    await expect(lab.node('n1')).toHaveCount(2);
+    const ending = page.locator('[data-part=round][data-kind=ending]');
+    const narration = page.locator('[data-part=pane]:has(> [data-part=round])');
+    while (!(await ending.isVisible())) {
+      await lab.goOn();
+      await expect.poll(() => findClippedText(narration)).toEqual([]);
+    }
+  });
 
 test('the store’s picture is whole under a long conclusion', async ({ lab, page }) => {
   const plan = ['1s crash leader:s1', '2s crash leader:s2', '3s crash r1'];
