@@ -3,6 +3,7 @@ import { readFile } from 'node:fs/promises';
 import type { Locator, Page } from '@playwright/test';
 import { attachProcess, type AttachProcess } from '#testing/attach/attach-process.ts';
 import { findings } from './axe.ts';
+import { fileChooser } from './file-chooser.ts';
 import { elsewhere, expect, test } from './lab.ts';
 import { skipUnlessSampled } from './sampled.ts';
 
@@ -54,6 +55,7 @@ async function listArrows(timeline: Locator, name: RegExp): Promise<readonly str
 }
 
 test('Heal ends a hold on all messages of a type', async ({ lab, page }) => {
+  skipUnlessSampled();
   await open(page);
   await page.getByRole('button', { name: 'link between n0 and n2' }).press('Shift+F10');
   await page.getByRole('menuitem', { name: 'Hold all messages on it' }).click();
@@ -114,9 +116,8 @@ test('delaying one message with the mouse loses a value, and the saved run opens
     const asked: string[] = [];
     other.page.on('request', (request) => asked.push(request.url()));
     await other.openAt(5);
-    const chooser = other.page.waitForEvent('filechooser');
-    await other.page.keyboard.press('Control+o');
-    await (await chooser).setFiles({ name: 'run.lab.json', mimeType: 'application/json', buffer });
+    const chooser = await fileChooser(other.page, () => other.press('Control+o'));
+    await chooser.setFiles({ name: 'run.lab.json', mimeType: 'application/json', buffer });
     await expect(other.page.locator('[data-part=why]')).toContainText('Violated: Nothing is lost');
     await expect(bar(other.page)).toContainText('consensus-lab attach --rerun FILE');
     await expect(other.page.getByRole('alert')).toHaveCount(0);

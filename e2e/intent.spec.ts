@@ -2,6 +2,7 @@
 import { linkToHandout } from '#app/share/handout-link.ts';
 import { handoutFrom, TWO_RUNS } from '#testing/app/handouts.ts';
 import { findClippedText } from './clipped-text.ts';
+import { fileChooser } from './file-chooser.ts';
 import { expect, test, type Lab } from './lab.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
@@ -81,11 +82,9 @@ for (const [what, shortcut, name, text] of [
   });
 
 test('? and Ctrl+O work on a page', async ({ lab, page }) => {
-  const chooser = page.waitForEvent('filechooser'); // The browser needs a moment to start reporting it.
   await lab.open('#/learn');
   await expect(lab.titled('Learn')).toBeVisible();
-  await page.keyboard.press('Control+o');
-  await chooser;
+  await fileChooser(page, () => page.keyboard.press('Control+o'));
   await page.keyboard.press('?');
   await expect(page.getByRole('dialog', { name: /^Help/ })).toBeVisible();
 });

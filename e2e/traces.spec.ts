@@ -3,6 +3,7 @@ import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import type { Locator, Page } from '@playwright/test';
 import { findings, findingsLightAndDark } from './axe.ts';
+import { fileChooser } from './file-chooser.ts';
 import { expect, test } from './lab.ts';
 import { skipUnlessSampled } from './sampled.ts';
 
@@ -201,9 +202,8 @@ test('a folder with one log per server opens, whether it is chosen or dropped', 
     writeFileSync(`${folder}/${server}/etcd.log`, `{"ts":171456480${second},"msg":"up"}\n`);
   }
   await lab.open('#trace');
-  const chooser = page.waitForEvent('filechooser');
-  await view(page).getByRole('button', { name: 'Open a folder' }).click();
-  await (await chooser).setFiles(folder);
+  const chooser = await fileChooser(page, () => view(page).getByRole('button', { name: 'Open a folder' }).click());
+  await chooser.setFiles(folder);
   await expect(view(page)).toContainText('n1 (store/n1/etcd.log), n2 (store/n2/etcd.log)');
 
   // Only a drop that the browser itself performs has entries for folders.

@@ -7,6 +7,7 @@ import { encodeLink } from '#app/share/codec.ts';
 import { TEMPLATE_FILES, writeWebPage } from '#app/share/web-page-html.ts';
 import { plugins } from '#protocols/index.ts';
 import { sample } from '#testing/vitest/sample.ts';
+import { fileChooser } from './file-chooser.ts';
 import { Lab } from './lab.ts';
 import { findOthers } from './other-browsers.ts';
 import { OwnSite } from './own-site.ts';
@@ -75,12 +76,13 @@ test('a saved page shows the same moment, answers a question, saves itself and o
   await file.goto(`${pathToFileURL(second).href}#lang=zh-Hans`);
   await expect(file.locator('[data-part=question]')).toContainText(/\p{Script=Han}/u);
   expect(problems).toEqual([]);
-  const [chooser] = await Promise.all([page.waitForEvent('filechooser'), page.keyboard.press('ControlOrMeta+o')]);
+  const chooser = await fileChooser(page, () => page.keyboard.press('ControlOrMeta+o'));
   await chooser.setFiles(second);
   await expect(page.locator('[data-part=question]')).toBeVisible();
 });
 
 test('every subject runs in a saved page', async ({ page }) => {
+  skipUnlessSampled();
   test.slow();
   const problems = watchProblems(page);
   const address = writePage(await fragmentFor(plugins[0]!));
@@ -146,6 +148,7 @@ test('the command line saves an own protocol, which needs consent', async ({ pag
 });
 
 test('a comparison’s file keeps both runs in a page', async ({ page }) => {
+  skipUnlessSampled();
   const [json, html] = [test.info().outputPath('pair.lab.json'), test.info().outputPath('pair.html')];
   const [a, b] = ['raft', 'zab'].map((name) => JSON.parse(cli('run', name, '--events', '12', '--save', '-')));
   writeFileSync(json, JSON.stringify({ ...a, comparison: { b } }));
@@ -158,6 +161,7 @@ test('a page from run tells its story without scripts, opens at the conclusion a
   page,
   browser,
 }) => {
+  skipUnlessSampled();
   test.slow(); // It loads the page four times.
   const path = test.info().outputPath('run.html');
   const report = cli('run', 'raft', 'election-and-write', '--html', path);
@@ -212,6 +216,7 @@ test('a plan with remarks becomes a page that is named after its title and keeps
   page,
   browser,
 }) => {
+  skipUnlessSampled();
   test.slow(); // It loads the site, and the page with and without scripts.
   const lab = new Lab(page);
   const remarks = page.getByRole('region', { name: 'Author’s remarks' });
@@ -251,6 +256,7 @@ test('a plan with remarks becomes a page that is named after its title and keeps
 test('a file links to the site that it came from, and once hosted, opens links and links to itself', async ({
   page,
 }) => {
+  skipUnlessSampled();
   test.slow(); // It loads the site, the file and the hosted page.
   const lab = new Lab(page);
   const site = new OwnSite();
