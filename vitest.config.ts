@@ -77,7 +77,11 @@ export default defineConfig({
           ...sharedOptions,
           name: 'unit',
           // Not in the browser, where the page and its workers must agree on the form of a table.
-          setupFiles: [...sharedOptions.setupFiles, 'src/testing/vitest/large-tables.ts'],
+          setupFiles: [
+            ...sharedOptions.setupFiles,
+            'src/testing/vitest/large-tables.ts',
+            'src/testing/vitest/settle-imports.ts',
+          ],
           include: ['src/**/*.test.{ts,tsx}'],
           exclude: ['src/**/*.browser.test.ts', ...skippedFiles],
           tags: [{ name: 'slow', description: 'Runs in `npm run test:slow` instead of `npm test`.' }],

@@ -26,6 +26,7 @@ interface Press {
 async function press(lab: Lab): Promise<Press | null> {
   const { time, cursor } = lab.store.getState();
   await nextRound(controllerOf(lab), { isAnimated: true });
+  expect(lab.store.getState().problem).toBeNull();
   const pace = lab.screen.passingPace;
   const times: Millis[] = [];
   for (let isOver = pace === null; !isOver;) {
