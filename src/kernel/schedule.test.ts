@@ -35,3 +35,13 @@ test('the clock scheduler does not depend on earlier calls', () => {
   const used = clockScheduler(scenario);
   expect(worlds.map((world) => used(world))).toEqual(worlds.map((world) => clockScheduler(scenario)(world)));
 });
+
+test.each([
+  ['a held message holds up no other', 'hold n1>n2#1', ['n1>n2#2', 'n1>n2#3', 'n1>n3#4', 'n3>n2#1']],
+  ['a held link holds up no other link', 'hold n1>n2', ['n1>n3#4', 'n3>n2#1']],
+])('%s', (_, fault, arrivals) => {
+  const sends = ['n1>n2', 'n1>n2', 'n1>n2', 'n1>n3', 'n3>n2'].map((link) => `request ${link} hello`);
+  const script = [...sends, fault].map((line, index) => [4 + index, 1, parse(line)] as const);
+  const choices = strings(scriptScheduler(script, clockScheduler(scenario)), 10 + arrivals.length);
+  expect(choices.slice(10)).toEqual(arrivals.map((packet) => `deliver ${packet}`));
+});
