@@ -25,7 +25,8 @@ export function requestLine({ strings }: Voice, params: Params, { world, moment,
     name: strings.names.request,
     weight: 'step',
     retry: true,
-    same: () => [seq, to],
+    // A retry that arrives nowhere is narrated once, whichever servers the client tries.
+    same: () => [node, seq, isRetry && !arrives ? null : to],
     say: () => strings.sends(node, command, to, isRetry, arrives ? null : status === 'up' ? 'cut' : status),
   };
 }
