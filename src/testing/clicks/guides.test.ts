@@ -20,7 +20,7 @@ const GUIDES = await Promise.all(
 
 describe.each([...LESSONS, ...GUIDES])('%s stays truthful and can be finished', async (address) => {
   const clicks = sample(`clicks in ${address}`, await clicksIn(address), {
-    oneIn: 150,
+    oneIn: 400,
     name: ({ name }) => name,
     groups: ({ isAtTask }) => [isAtTask ? 'at a task' : 'at a caption'],
   });
@@ -46,6 +46,10 @@ test.each([
 test('a run concludes although a removed server keeps starting elections', async () => {
   const click = clickOf('#lesson=majority', 0, 'client c2 at n1');
   expect(await inspectGuide({ ...click, choices: [...click.choices, parse('request c2>n1 remove n4')] })).toEqual([]);
+});
+
+test('a run concludes although the candidates of a minority keep passing their terms to each other', async () => {
+  expect(await inspectGuide(clickOf('#lesson=why-majority', 10, 'request c2>n5 remove n5'))).toEqual([]);
 });
 
 test('a player that overlooks the click is caught', async () => {

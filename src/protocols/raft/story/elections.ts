@@ -176,7 +176,7 @@ function laterTermLine(strings: RaftStoryStrings): Line<NoteParams['newer-term']
     name: strings.names.newTerm,
     weight: 'step',
     same: ({ term }, { node }) => [node, term],
-    skip: (_, { moment }) => !('granted' in moment.packet!.message),
+    skip: (_, scene) => !('granted' in scene.moment.packet!.message) || isHopeless(scene.node, scene),
     say({ term, from }, { node, was, scenario }) {
       const { leaderId, heardAt } = was.nodes[node]!.state!;
       const forgets = scenario.off.includes('stickiness-across-terms') && heardAt !== null && leaderId !== null;
