@@ -25,14 +25,14 @@ export function observeForced(before: RaftObserved, moment: RaftMoment, was: Raf
   return forced.length === 0 ? forced : withoutRetried(forced, moment);
 }
 
-function findMissed({ executed }: RaftObserved, { nodes }: RaftWorld, survivor: NodeId): readonly OpId[] {
+function findMissed(observed: RaftObserved, { nodes }: RaftWorld, survivor: NodeId): readonly OpId[] {
   const { base, entries } = latestOf(nodes[survivor])!.log;
   const kept = new Set(entries.flatMap((entry) => (entry.kind === 'command' ? `${entry.client}.${entry.seq}` : [])));
-  return Object.entries(executed)
+  const missed = [...Object.entries(observed.executed), ...Object.entries(observed.executedWithoutSession)]
     .flatMap(([client, indices]) => items(indices).map((index, place) => ({ op: `${client}.${place + 1}`, index })))
     .filter(({ op, index }) => index > base && !kept.has(op))
-    .toSorted((a, b) => a.index - b.index)
-    .map(({ op }) => op);
+    .toSorted((a, b) => a.index - b.index);
+  return [...new Set(missed.map(({ op }) => op))];
 }
 
 /** A client that had no response yet may send its command again, to the new cluster. */

@@ -4,6 +4,7 @@ import { clockScheduler } from '#kernel/schedule.ts';
 import type { Fact } from '#model/protocol.ts';
 import { checkMoment, initialCheckState, type CheckState } from '#checks/properties.ts';
 import type { World } from '#model/world.ts';
+import { planOutcome } from '#testing/runs/plan-outcome.ts';
 import { expect, test } from 'vitest';
 import type { RaftObserved } from './observer.ts';
 import raft from '#protocols/raft/index.ts';
@@ -206,4 +207,12 @@ test('OneConfiguration detects a change of two servers at once', () => {
     why: 'apart',
     other: 0,
   });
+});
+
+test('ExactlyOnce allows a logged read that is sent without a session, and retried with one', () => {
+  const plan = '0s fire n1 election; 100ms fire c1 retry; 105ms request c1>n1 get x log; 141ms fire c1 retry';
+  const cluster = { servers: 3, clients: 1, network: { latency: '10ms' }, settings: { followers: 'forward' } };
+  const { record, properties } = planOutcome(raft, plan, cluster);
+  expect(record.servers()['n1'], 'the no-op, the registration and both reads').toMatchObject({ lastApplied: 4 });
+  expect(properties['ExactlyOnce']).toBe('holds');
 });
