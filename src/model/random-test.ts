@@ -17,6 +17,8 @@ export interface RandomTest {
   readonly tearsFrom?: Millis;
   /** Steps are interrupted only before this virtual time. */
   readonly tearsUntil?: Millis;
+  /** Set if the plan meets the protocol's assumptions only as it stands, so that no fault or repair may be added. */
+  readonly isExact?: true;
 }
 
 /**

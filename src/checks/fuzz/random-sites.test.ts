@@ -65,3 +65,15 @@ test('a test on a slow network gets distances that its audit can work with', asy
     40,
   );
 });
+
+test('no fault of a site is added to a test of leases whose early elections rely on its own cuts', async () => {
+  const plugin = await load('raft');
+  const tests = shaped(plugin, await plugin.randomTests(), { sites: true });
+  const scenarios = Array.from({ length: 20 }, (_, seed) => tests(seed + 1, []).scenario);
+  const withSiteFaults = scenarios.filter(({ plan }) => JSON.stringify(plan).includes('zone:'));
+  const isFragile = ({ config, plan }: (typeof scenarios)[number]) =>
+    config['reads'] === 'lease' && plan.some(([at, { type }]) => at > 100 && type === 'fire');
+  expect(scenarios.filter(isFragile)).not.toEqual([]);
+  expect(withSiteFaults).not.toEqual([]);
+  expect(withSiteFaults.filter(isFragile).map(({ seed }) => seed)).toEqual([]);
+});

@@ -19,7 +19,7 @@ export function inRandomSites({ siteSetting }: Protocol, test: RandomTest, seed:
   const longest = Math.max(1, Math.floor(1.9 * Math.min(network.latency[1], DEFAULT_NETWORK.latency[1])));
   const roundTrips = Object.fromEntries(pairsOfSites(names).map((pair) => [linkId(...pair), 1 + rng.below(longest)]));
   const calm = plan.findLast(([, { type }]) => CATEGORY[type] === 'fault')?.[0] ?? Math.floor(test.until / 2);
-  const faults = Array.from({ length: rng.below(4) }, (): readonly Planned[] => {
+  const faults = Array.from({ length: test.isExact ? 0 : rng.below(4) }, (): readonly Planned[] => {
     const [begins, ends] = rng.pick(faultsOfSites(rng, names));
     const at = rng.below(calm + 1);
     return [

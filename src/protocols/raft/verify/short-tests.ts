@@ -50,7 +50,8 @@ export function leasesInChain(seed: number, off: readonly RuleId[]): RandomTest 
   }
   for (let at = APART + timeout; at < until; at += 10)
     plan.push([at, { type: 'request', node: 'c1', to: first, command: 'get x' }]);
-  return randomTest({ servers: SERVERS.slice(0, 3), seed, off, config, latency: [3, 8], plan }, until);
+  const test = randomTest({ servers: SERVERS.slice(0, 3), seed, off, config, latency: [3, 8], plan }, until);
+  return { ...test, isExact: true };
 }
 
 /** The time at which the two ends of the chain are partitioned. */
