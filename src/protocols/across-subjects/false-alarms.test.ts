@@ -275,3 +275,38 @@ describe('a slow message that outlasts its fault and blocks the later ones', () 
     expect(violated).toEqual(['HandedOn']);
   });
 });
+
+describe('per-slot Paxos decides its whole log again after a power failure', { tags: 'slow' }, () => {
+  const servers = ['n1', 'n2', 'n3', 'n4', 'n5'];
+  const planWith = (writes: number) =>
+    [
+      ...Array.from({ length: writes }, (_, index) => `${100 * index}ms request c1 put x ${index}`),
+      ...servers.map((id) => `${100 * writes + 2_000}ms crash ${id}`),
+    ].join('; ');
+  const settings = {
+    variant: 'basic',
+    sessions: false,
+    snapshotEvery: 0,
+    backOff: 30,
+    retryAfter: 150,
+    giveUpAfter: 800,
+  };
+  const parts = { servers: 5, seed: 5, network: { latency: '8-20ms' }, settings };
+
+  test('and the audit allows time for each slot', async () => {
+    expect(await auditPlan(multiPaxos, planWith(80), parts)).toMatchObject({ failure: null, obstacle: null });
+  });
+
+  test('even with a leader, which never backs off', async () => {
+    const led = { ...parts, settings: { ...settings, variant: 'leader', backOff: 1 } };
+    expect(await auditPlan(multiPaxos, planWith(200), led)).toMatchObject({ failure: null, obstacle: null });
+  });
+
+  test('but the audit fails if the servers get stuck at a slot', async () => {
+    const stuck = withStep<unknown, { type: string; slot?: number }>(multiPaxos, (state, input, step) => {
+      const isLost = input.type === 'message' && input.message.type === 'Accept' && input.message.slot === 81;
+      return isLost ? [state, []] : step(state, input);
+    });
+    expect((await auditPlan(stuck, planWith(80), parts)).failure).toMatchObject({ check: 'succeeds' });
+  });
+});

@@ -1,9 +1,9 @@
 /** The audit of Multi-Paxos: every member has the same values, and a majority of the members is enough to serve. */
 import type { AuditedRun, AuditPlan } from '#model/audit.ts';
-import type { NodeId } from '#model/protocol.ts';
+import type { Millis, NodeId } from '#model/protocol.ts';
 import { initialMembers, membersNow } from '#protocols/multi-paxos/node/configuration.ts';
-import { isPerSlot } from '#protocols/multi-paxos/node/settings.ts';
-import { knownSlots } from '#protocols/multi-paxos/node/slots.ts';
+import { hasLeader, isPerSlot } from '#protocols/multi-paxos/node/settings.ts';
+import { knownSlots, lastSlot } from '#protocols/multi-paxos/node/slots.ts';
 import type { Message, ServerDurable, ServerState, State } from '#protocols/multi-paxos/node/state.ts';
 import {
   areClientsQuiet,
@@ -12,15 +12,20 @@ import {
   OTHER_WRITES,
   replicatedLogAudit,
 } from '#protocols/shared/client/verify/audit.ts';
-import { runningServers, syncedDisks } from '#protocols/shared/kit/verify/audit.ts';
+import { runningServers, syncedDisks, timesLongest } from '#protocols/shared/kit/verify/audit.ts';
+
+/** Competing proposers need a few attempts for a slot, and each attempt times out after two to four back-offs. */
+const BACK_OFFS_PER_SLOT = 10;
 
 export function multiPaxosAudit(run: AuditedRun): AuditPlan {
   const { env } = run;
   const states = runningServers<State>(run);
   const [latest] = states.toSorted((a, b) => b.commitUpTo - a.commitUpTo);
   const members = latest === undefined ? initialMembers(env) : membersNow(latest);
+  const plan = replicatedLogAudit(run, members, members);
   return {
-    ...replicatedLogAudit(run, members, members),
+    ...plan,
+    patience: plan.patience + catchUpTime(run, latest),
     departed: departedServers(run),
     isChanging: () => isAdminRequestInFlight(run) || latest === undefined || isChangingMembers(run, states, latest),
     administration: [...OTHER_WRITES, ...(members.length > 1 ? [`remove ${members[1]}`, `add ${members[1]}`] : [])],
@@ -29,6 +34,19 @@ export function multiPaxosAudit(run: AuditedRun): AuditPlan {
       areClientsQuiet(run) &&
       states.every(({ env: { self }, applied }) => !running.includes(self) || applied === latest!.commitUpTo),
   };
+}
+
+/** After a power failure, the per-slot variants decide every slot since the snapshot again, one at a time. */
+function catchUpTime(run: AuditedRun, latest: ServerState | undefined): Millis {
+  if (!isPerSlot(run.env)) return 0;
+  const disks = [...syncedDisks<ServerDurable>(run).values()];
+  const decided = Math.max(latest?.commitUpTo ?? 0, ...disks.map(({ snapshot }) => snapshot.upTo));
+  const last = Math.max(decided, ...disks.map(({ accepted }) => lastSlot(accepted)));
+  // A leader needs two round trips for a slot, and keeps its place only if each is shorter than the election timeout.
+  const perSlot = hasLeader(run.env)
+    ? timesLongest(run, 2, 'electionTimeout')
+    : timesLongest(run, BACK_OFFS_PER_SLOT, 'backOff');
+  return (last - decided) * perSlot;
 }
 
 /** A proposer keeps trying after its client has given up, and a former member can lose slot after slot for a long time. */
