@@ -5,6 +5,7 @@ import type { NodeId, OpId } from '#model/protocol.ts';
 import type { Message } from '#protocols/primary-backup/node/messages.ts';
 import type { Durable, State } from '#protocols/primary-backup/node/state.ts';
 import { failoverStrings } from '#protocols/primary-backup/strings/en-conclusion.ts';
+import { entriesSentIn } from '#protocols/primary-backup/verify/faults.ts';
 import { hasEntry, type Position } from '#protocols/primary-backup/verify/guarantees.ts';
 import { claimed, type Observed } from '#protocols/primary-backup/verify/observer.ts';
 import { latestOf, memoryOf } from '#protocols/shared/kit/verify/records.ts';
@@ -21,7 +22,9 @@ export function writeStatuses({ moments, world, scenario, observed }: End, langu
     if (packet?.message.type !== 'ClientRequest') continue;
     const op = `${packet.from}.${packet.message.seq}`;
     const entry = claimed(moment, 'acknowledged').at(-1) ?? latestOf(moment.world.nodes[packet.to])?.log.entries.at(-1);
-    if (entry?.op === op) positions.set(op, entry);
+    // After a crash in the middle of the step, the entry may exist only in the messages to the replicas.
+    const own = entry?.op === op ? entry : entriesSentIn(moment).find((sent) => sent.op === op);
+    if (own !== undefined) positions.set(op, own);
     if (effects.some((one) => one.type === 'note' && one.note === 'not-primary')) refusals.set(op, packet.to);
     else refusals.delete(op);
   }

@@ -1,12 +1,14 @@
 /** The checker trusts neither a server's own account of a write nor a fault that has nothing to do with the failure. */
 import { describe, expect, test } from 'vitest';
-import type { ScenarioParts } from '#app/share/scenario.ts';
+import { assemble, type ScenarioParts } from '#app/share/scenario.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import plugin from '#protocols/primary-backup/index.ts';
 import type { Message } from '#protocols/primary-backup/node/messages.ts';
 import { membersOf, policyOf } from '#protocols/primary-backup/node/presets.ts';
 import { PRESET_SETTING } from '#protocols/primary-backup/node/settings.ts';
 import type { Durable, Policy, ServerState, State } from '#protocols/primary-backup/node/state.ts';
+import { tell } from '#testing/narration/story.ts';
+import { planResults } from '#testing/runs/correction-pair.ts';
 import { planOutcome } from '#testing/runs/plan-outcome.ts';
 import { withStep, withWrongResult } from '#testing/checkers/planted-effects.ts';
 import { sweep } from '#testing/vitest/sweep.ts';
@@ -265,4 +267,51 @@ describe('read-your-writes', () => {
     expect(failures(plan, { servers: 2, settings })).toEqual({});
     expect(failures(plan, { servers: 2, settings }, early)['ReadYourWrites']).toBe('violated');
   });
+});
+
+describe.each([
+  ['after', '1011ms crash n1 lose 2'],
+  ['during', '1010ms deliver c1>n1#1 cut 4 lose 2'],
+])('if the primary loses a write in a crash %s the step that replicates it', (_, crash) => {
+  const plan = `1s request c1 put x 1; ${crash}; 1100ms request c2>n2 get x`;
+  const settings = { preset: 'mongodb-majority', failover: 'operator', diskLatency: 5 };
+  const parts = { servers: 2, clients: 2, network: { latency: '10ms' }, settings };
+
+  test('a value that was read at the replica is not lost while the primary is down', () => {
+    expect(planResults(plugin, plan, parts).results.at(-1)).toBe('1');
+    expect(failures(plan, parts)).toEqual({});
+  });
+
+  test('the conclusion says that the replica has stored it', async () => {
+    const { scenario } = assemble(plugin, { ...parts, plan: plan.split('; ') });
+    expect((await tell(plugin, scenario, 1_200)).ending.writes).toMatchObject([{ fate: 'stored', servers: ['n2'] }]);
+  });
+
+  test('it is lost through the crash once the primary has restarted', () => {
+    expect(failures(`${plan}; 1500ms restart n1`, parts)).toMatchObject({
+      ReadValuesSurvive: 'no-fsync',
+    });
+  });
+});
+
+test('a read at a rival primary of the same epoch is lost through the promotion, even if the newer one is down', () => {
+  const plan = `1ms partition n2 | n1,n3,c1; 10ms request n3 promote; 100ms request c1>n3 cas x a b;
+    300ms request n2 promote; 400ms crash n2; 500ms request c1>n3 get x; 700ms restart n2`;
+  expect(failures(plan, { servers: 3 })).toMatchObject({ ReadValuesSurvive: 'visible-unconfirmed' });
+});
+
+test('a rival of the same epoch does not make a primary’s own write lost while that primary is down', () => {
+  const plan = `1ms partition n3 | n1,n2,n4,c1,c2; 10ms request n3 promote; 50ms crash n3; 60ms crash n1;
+    100ms request n2 promote; 200ms request n4 follow n2; 1s request c1>n2 put x 1; 1011ms crash n2 lose 2;
+    1100ms request c2>n4 get x`;
+  const settings = { preset: 'mongodb-majority', failover: 'operator', diskLatency: 5 };
+  const parts = { servers: 4, clients: 2, network: { latency: '10ms' }, settings };
+  expect(planResults(plugin, plan, parts).results.at(-1)).toBe('1');
+  expect(failures(plan, parts)).toEqual({});
+});
+
+test('a read of a write that is already lost is lost too, even if the primary is down again', () => {
+  const plan = `100ms request c1 put x 1; 300ms partition n2,c2 | n1,c1; 310ms crash n1; 400ms restart n1 empty;
+    900ms crash n1; 1s request c2>n2 get x`;
+  expect(failures(plan, { servers: 2, clients: 2 })).toMatchObject({ ReadValuesSurvive: 'empty-disk' });
 });

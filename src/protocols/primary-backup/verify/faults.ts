@@ -5,10 +5,11 @@ import type { Millis, NodeId, RuleId } from '#model/protocol.ts';
 import { contactsOf } from '#model/reach.ts';
 import type { Moment, World } from '#model/world.ts';
 import { lastIndex } from '#protocols/primary-backup/node/log.ts';
+import type { Message } from '#protocols/primary-backup/node/messages.ts';
 import { configOf } from '#protocols/primary-backup/node/presets.ts';
-import type { Durable, Log, Policy, State } from '#protocols/primary-backup/node/state.ts';
+import type { Durable, Entry, Log, Policy, State } from '#protocols/primary-backup/node/state.ts';
 import { diskOf, latestOf, memoryOf } from '#protocols/shared/kit/verify/records.ts';
-import { hasEntry, lossReason, type Cause, type Reason, type Relied, type Risks } from './guarantees.ts';
+import { hasEntry, lossReason, type Cause, type Position, type Reason, type Relied, type Risks } from './guarantees.ts';
 import { syncIntervalOf } from './requirements.ts';
 
 export type Fault = Exemption & { readonly at: Millis } &
@@ -17,6 +18,8 @@ export type Fault = Exemption & { readonly at: Millis } &
     | {
         readonly kind: 'crash' | 'restart' | 'rollback' | 'empty-disk' | 'older-disk';
         readonly before: Log;
+        /** The entries that it sent in the step in which it crashed, and that its log never showed. */
+        readonly sent: readonly Position[];
         readonly synced: Log | undefined;
         readonly after: Log | null;
         /** The server's options, which may not outlast its crash. */
@@ -45,7 +48,7 @@ export interface Current extends Tenure {
   readonly successor?: NodeId;
 }
 
-type ClusterMoment = Moment<State, unknown, Durable>;
+type ClusterMoment = Moment<State, Message, Durable>;
 type ClusterWorld = World<State, unknown, Durable>;
 
 /** The part of the observer's state that explains a loss. */
@@ -67,6 +70,8 @@ export interface Evidence {
   readonly off: readonly RuleId[];
 }
 
+const NOTHING_SENT: readonly Position[] = [];
+
 export function withFault<O extends Evidence>(observed: O, fault: Fault): O {
   const { faults } = observed;
   return faults === null ? observed : { ...observed, faults: [...faults, fault] };
@@ -77,20 +82,35 @@ export function withRemoval<O extends Evidence>(observed: O, moment: ClusterMome
   const { node, world, choice, effects } = moment;
   const before = latestOf(was.nodes[node!])?.log;
   const after = latestOf(world.nodes[node!])?.log ?? null;
-  if (before === undefined || before === after) return observed;
+  if (before === undefined) return observed;
+  const sent = sentButNotKept(moment, after);
+  if (before === after && sent.length === 0) return observed;
   const disk = diskFaultIn(moment);
   const last = { index: lastIndex(before), branch: before.history.at(-1)?.id ?? '' };
-  if (disk === null && (last.index === 0 || (after !== null && hasEntry(after, last)))) return observed;
+  const isIntact = last.index === 0 || (after !== null && hasEntry(after, last));
+  if (disk === null && isIntact && sent.length === 0) return observed;
   const isPurge = effects.some((effect) => effect.type === 'note' && effect.with['how'] === 'relay-log');
   const isCrash = isPurge || world.nodes[node!]!.state === null;
   const kind = (disk?.kind ?? (choice?.type === 'restart' ? 'restart' : isCrash ? 'crash' : 'rollback')) as 'crash';
-  const logs = { before, synced: diskOf(was.nodes[node!])?.log, after };
+  const logs = { before, sent, synced: diskOf(was.nodes[node!])?.log, after };
   const state = memoryOf(was.nodes[node!]);
   // PostgreSQL allows three times `wal_writer_delay`, and the other products get the same margin.
   const due = state === null ? 0 : world.now - 3 * (syncIntervalOf(configOf(state)) + state.policy.diskLatency);
   const syncedUntil = due > (observed.stalled[node!] ?? 0) ? due : 0;
   const next = withFault(observed, { kind, node, at: world.now, ...logs, policy: state?.policy, syncedUntil });
   return isCrash || choice?.type === 'restart' ? withRisk(next, 'crashLoss') : next;
+}
+
+/** A primary that crashes in the middle of a step may have replicated an entry that it has not stored. */
+function sentButNotKept(moment: ClusterMoment, log: Log | null): readonly Position[] {
+  if (moment.world.nodes[moment.node!]!.state !== null) return NOTHING_SENT;
+  return entriesSentIn(moment).filter((entry) => log === null || !hasEntry(log, entry));
+}
+
+export function entriesSentIn({ effects }: ClusterMoment): readonly Entry[] {
+  return effects.flatMap((effect) =>
+    effect.type === 'send' && effect.message.type === 'Append' ? effect.message.entries : [],
+  );
 }
 
 export function withRisk<O extends Evidence>(observed: O, risk: keyof Risks): O {
@@ -128,7 +148,10 @@ const excuseOf = (reason: Reason | null, fault: Exemption | null = null): Excuse
 });
 
 const removes = (fault: Fault, entry: Relied): fault is Extract<Fault, { readonly before: Log }> =>
-  'before' in fault && hasEntry(fault.before, entry) && (fault.after === null || !hasEntry(fault.after, entry));
+  'before' in fault &&
+  (hasEntry(fault.before, entry) ||
+    fault.sent.some(({ index, branch }) => index === entry.index && branch === entry.branch)) &&
+  (fault.after === null || !hasEntry(fault.after, entry));
 
 const isOfDisk = ({ kind }: Fault): boolean => kind.endsWith('-disk');
 

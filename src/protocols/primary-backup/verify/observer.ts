@@ -259,7 +259,7 @@ function afterReply(before: Observed, op: OpId, isOk: boolean, result: Plain, wo
   const log = current === null ? undefined : latestOf(world.nodes[current.node])?.log;
   // The primary's own log is checked when it restarts, because a failover may come first.
   const isOwn = entry.node === current?.node && entry.epoch === current.epoch && !isPrimary(world, entry.node);
-  const isLost = log !== undefined && !isOwn && !hasEntry(log, entry);
+  const isLost = log !== undefined && !isOwn && !isFromDownPrimary(observed, entry, world) && !hasEntry(log, entry);
   const cause = entry.node === current?.node && entry.epoch === current.epoch ? 'restart' : current?.cause;
   const fresh = isLost ? [lostEntry(observed, world, entry, cause!)] : NONE;
   const added = ({ all, lost }: Ledger) => ({
@@ -270,6 +270,16 @@ function afterReply(before: Observed, op: OpId, isOk: boolean, result: Plain, wo
   if (!mutates(entry.command)) return { ...observed, reads: added(observed.reads) };
   const own = withValue(observed.own, ownKey(op, entry.command), entry);
   return withLedgers({ ...observed, own }, added(observed.writes), observed.reads);
+}
+
+/**
+ * Whether the current primary wrote the entry and is down, so that it is too early to call the entry lost. The operator
+ * can promote two servers to the same epoch, but a branch's name begins with that of its writer.
+ */
+function isFromDownPrimary({ current, writes }: Observed, entry: Relied, { nodes }: ClusterWorld): boolean {
+  if (entry.epoch !== current?.epoch || entry.weakness === 'replica-write') return false;
+  if (nodes[current.node]!.state !== null || !entry.branch.startsWith(`${current.node}/`)) return false;
+  return !writes.lost.some(({ index, branch }) => index === entry.index && branch === entry.branch);
 }
 
 const isPrimary = ({ nodes }: ClusterWorld, node: NodeId): boolean => memoryOf(nodes[node])?.role === 'primary';
