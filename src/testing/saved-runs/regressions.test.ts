@@ -13,6 +13,7 @@ const FACTS: { readonly [run: string]: string } = {
   'chubby/grant-and-expiry-in-one-step': 'a replica may apply a grant and the end of its session in one step',
   'file-store/upload-revives-chunk': 'the time to repair a lost chunk starts when an upload brings it back',
   'recovery/reused-timeline-number': 'a segment from before a timeline began is not on it, even if it has its number',
+  'recovery/segment-archived-again': 'a recovery may miss a segment that is removed meanwhile and archived again',
   'ring/already-repaired': 'a replica that has received the write in the meantime need not be repaired',
   'ring/copy-passed-on': 'a leaving server may pass its copy on before the write is acknowledged',
   'ring/own-key-stays': 'a key that belongs to its server again is not handed over',

@@ -25,8 +25,9 @@ export interface Attempt {
   /** The options in the operator's command. */
   readonly asked: RestoreOptions;
   readonly chain: readonly Backup[];
-  /** The segments and backups that the archive had when it started. */
+  /** The segments that the archive had when it started, except those that were missing when it asked for them. */
   readonly archived: readonly Segment[];
+  /** The backups that the archive had when it started. */
   readonly stored: readonly Backup[];
   readonly startedAt: Millis;
   readonly endedAt: Millis | null;

@@ -59,7 +59,7 @@ export const recoveryObserver: Observer<State, Message, Durable, Observed> = {
       const [old, disk] = [writtenOf(change.before), writtenOf(change.after)];
       if (old !== null && old !== disk) observed = observeDisk(observed, moment, old, disk);
     }
-    observed = observeCopies(observed, moment);
+    observed = observeCopies(observeFetch(observed, moment, was), moment);
     const rejection = moment.choice?.type === 'deliver' ? undefined : noteIn(moment, 'command-rejected');
     const { nodes, now } = moment.world;
     if (rejection !== undefined)
@@ -124,7 +124,7 @@ function observeRecovery(before: Observed, moment: Event, was: Cluster): Observe
     };
     const disk = writtenOf(world.nodes[node!]);
     if (old.phase === 'promoting' && disk?.role === 'primary') return observeOpening(observed, ended, disk.db);
-    const isAvoidable = problem !== null && couldContinue(observed, ended, world, memoryOf(was.nodes[node!])!);
+    const isAvoidable = problem !== null && couldContinue(observed, ended, moment, memoryOf(was.nodes[node!])!);
     observed = withAttempt(problem === null ? observed : withNews(observed, { finished: ended, isAvoidable }), ended);
   }
   return recovery === null ? observed : observeProgress(observed, moment, state!, recovery);
@@ -140,7 +140,7 @@ function observeProgress(observed: Observed, moment: Event, state: ServerState, 
   const asked = known?.asked ?? optionsIn(moment, state) ?? options;
   const isPremature = () =>
     end === 'end-of-log' || end === 'gap'
-      ? hasNextRecord(archived, world, recovery, state.db)
+      ? hasNextRecord(archived, moment, recovery, state.db)
       : chain.length > 0 && !isAtTarget(observed.entries, { asked, chain }, indexOfRecord(observed.entries, last.id));
   const attempt: Attempt = {
     ...(known ?? { id, node: node!, archived, startedAt: world.now, endedAt: null, problem: null, opened: null }),
@@ -165,10 +165,10 @@ function optionsIn({ choice }: Event, { env }: ServerState): RestoreOptions | nu
 }
 
 /** `state` is the server's state before the recovery failed. */
-function couldContinue({ backups }: Observed, failed: Attempt, world: Cluster, { recovery, db }: ServerState): boolean {
+function couldContinue({ backups }: Observed, failed: Attempt, moment: Event, { recovery, db }: ServerState): boolean {
   if (recovery!.phase === 'fetching')
-    return failed.problem !== 'not-consistent' && hasNextRecord(failed.archived, world, recovery!, db);
-  const kept = backupsIn(world).filter(({ id }) => failed.stored.some((one) => one.id === id));
+    return failed.problem !== 'not-consistent' && hasNextRecord(failed.archived, moment, recovery!, db);
+  const kept = backupsIn(moment.world).filter(({ id }) => failed.stored.some((one) => one.id === id));
   return !mayLackBackup(
     failed,
     failed.problem!,
@@ -183,8 +183,13 @@ const backupsIn = ({ nodes }: Cluster): readonly Backup[] =>
 const segmentsIn = ({ nodes }: Cluster): readonly Segment[] =>
   Object.values(nodes).flatMap((record) => writtenOf(record)?.archive.segments ?? []);
 
-/** Whether the archive has had the next record of the recovery's timeline ever since it had the segments `archived`. */
-function hasNextRecord(archived: readonly Segment[], world: Cluster, { follows }: Recovery, db: Database): boolean {
+/** Whether the recovery has just received the next record of its timeline, or could have had it from the archive. */
+function hasNextRecord(
+  archived: readonly Segment[],
+  { packet, world }: Event,
+  { follows }: Recovery,
+  db: Database,
+): boolean {
   // After a history file is removed, a later timeline reuses its number, but not its earlier segments.
   const fork = follows.at(-1)!;
   // Replay goes back to a closed segment only if the history leaves the backup's timeline there.
@@ -194,6 +199,8 @@ function hasNextRecord(archived: readonly Segment[], world: Cluster, { follows }
     number >= fork.segment &&
     (number === db.segment || (number < db.segment && leavesTimeline)) &&
     records.some(({ prev }) => prev === db.last.id);
+  const received = packet?.message.type === 'SegmentFile' ? packet.message.segment : null;
+  if (received !== null && isNext(received)) return true;
   return archived.some(isNext) && segmentsIn(world).some(isNext);
 }
 
@@ -281,6 +288,17 @@ function observeCopies(observed: Observed, moment: Event): Observed {
     gone: [...gone, ...writes.map((entry) => ({ op: entry.record.op!, cause }) as const)],
   };
   return news?.loss === undefined ? withNews(next, { loss: { node: primary, writes, cause, fault } }) : next;
+}
+
+/** A recovery cannot be blamed for a segment that was missing when it asked, even if that is archived again later. */
+function observeFetch(observed: Observed, { packet }: Event, was: Cluster): Observed {
+  const request = packet?.message;
+  if (request?.type !== 'FetchSegment') return observed;
+  const attempt = findAttempt(observed, request.id);
+  if (attempt?.endedAt !== null) return observed;
+  const isAvailable = ({ timeline, number }: Segment): boolean =>
+    number !== request.number || segmentsIn(was).some((one) => one.timeline === timeline && one.number === number);
+  return withAttempt(observed, { ...attempt, archived: attempt.archived.filter(isAvailable) });
 }
 
 function observeArchive(before: Observed, { choice, effects, world }: Event, old: Archive, archive: Archive): Observed {

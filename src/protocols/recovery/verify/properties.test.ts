@@ -26,15 +26,45 @@ test('a write that is acknowledged but not logged violates AcknowledgedWritesSur
   expect(planResults(forgetful, WRITE).violated).toEqual(['AcknowledgedWritesSurvive']);
 });
 
+const ignoringSegments = withStep<State, Message, Durable>(plugin, (step) => (state, input) => {
+  if (input.type !== 'message' || input.message.type !== 'SegmentFile') return step(state, input);
+  return step(state, { ...input, message: { ...input.message, segment: null } });
+});
+
 test('a recovery that ignores an archived segment violates AcknowledgedWritesSurvive', () => {
   const plan = `${WRITE}; 300ms request n1 basebackup; 1s request c1 put b 2; 1500ms crash n1; 1600ms request n2 restore latest; 3s heal`;
   const parts = { settings: { wal_segment_size: 1 } };
-  const blind = withStep<State, Message, Durable>(plugin, (step) => (state, input) => {
-    if (input.type !== 'message' || input.message.type !== 'SegmentFile') return step(state, input);
-    return step(state, { ...input, message: { ...input.message, segment: null } });
-  });
   expect(planResults(plugin, plan, parts).violated).toEqual([]);
-  expect(planResults(blind, plan, parts).violated).toEqual(['AcknowledgedWritesSurvive']);
+  expect(planResults(ignoringSegments, plan, parts).violated).toEqual(['AcknowledgedWritesSurvive']);
+});
+
+describe('a segment that is removed during a recovery', () => {
+  const parts = { servers: 4, network: { latency: '10ms' }, settings: { wal_segment_size: 1, copyTime: 1000 } };
+
+  test('excuses nothing if it is back before the recovery asks for it', () => {
+    const plan = `${WRITE}; 300ms request n1 basebackup; 4s cut n3>n1; 4100ms request c1 put b 2;
+      5s request n2 restore latest; 5050ms request n3 remove segment=2; 5800ms crash n1; 12s heal`;
+    expect(planResults(plugin, plan, parts).violated).toEqual([]);
+    expect(planResults(ignoringSegments, plan, parts).violated).toEqual(['AcknowledgedWritesSurvive']);
+  });
+
+  test.each([
+    ['the archive has already sent it', '5800ms crash n1; 6035ms request n3 remove segment=2'],
+    ['a retry gets it', '5900ms cut n3>n2; 6025ms request n3 remove segment=2; 7500ms crash n1; 7600ms mend n3>n2'],
+  ])('excuses nothing if %s', (_, faults) => {
+    const plan = `${WRITE}; 300ms request n1 basebackup; 4s cut n3>n1; 4100ms request c1 put b 2;
+      5s request n2 restore latest; ${faults}; 12s heal`;
+    expect(planResults(plugin, plan, parts).violated).toEqual([]);
+    expect(planResults(ignoringSegments, plan, parts).violated).toEqual(['AcknowledgedWritesSurvive']);
+  });
+
+  test('is the cause of the loss, even if a history file was removed as well', () => {
+    const plan = `${WRITE}; 300ms request n1 basebackup; 1500ms crash n1; 1600ms request n2 restore latest;
+      3s request n2 basebackup; 4500ms request n3 remove history=2; 4600ms cut n3>n2; 4700ms request c1>n2 put b 2;
+      5s request n4 restore latest; 5950ms request n3 remove segment=2; 6150ms crash n2; 8s heal`;
+    const { propertyDetails } = planOutcome(plugin, plan, parts);
+    expect(propertyDetails['AcknowledgedWritesSurvive']!.cause).toMatchObject({ kind: 'loss-end-of-log' });
+  });
 });
 
 test('a backup from a timeline with a reused number does not lead to the child of the former timeline', () => {
