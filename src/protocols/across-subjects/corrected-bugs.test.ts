@@ -90,6 +90,7 @@ const BUGS: readonly Bug[] = [
     },
   ],
   ['chubby/lone-master-notices-pause', 'SessionOutlivesMaster'],
+  ['chubby/acknowledge-without-lease', 'PromptInvalidation'],
   ['row-lock/late-take-ignored', AUDIT],
   ['row-lock/notice-every-lost-connection', AUDIT],
   ['sharded/transactions-read-any-key', 'ExactlyOnce'],

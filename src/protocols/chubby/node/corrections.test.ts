@@ -83,3 +83,11 @@ test('a lone master ends a dead session although its lease lapses before every h
   const { world } = planResults(chubby, plan, { servers: 2, clients: 1, settings: { heartbeat: 140 } });
   expect(world).toHaveProperty('nodes.n1.state.local.sessions', {});
 });
+
+test('a client whose clock has jumped past its new lease still acknowledges an invalidation', { tags: 'slow' }, () => {
+  const plan = '1s request c1 get x; 1050ms clock c1 jump 5s; 1051ms request c2 set x 1; 2s heal';
+  const cell = { servers: 2, clients: 2, network: { latency: '10ms' } };
+  const { fixed, old } = correctionPair(chubby, 'acknowledge-without-lease', plan, cell);
+  expect(fixed).toMatchObject({ results: [null, null], violated: [] });
+  expect(old.violated).toEqual(['PromptInvalidation']);
+});

@@ -27,6 +27,11 @@ export const CHUBBY_CORRECTIONS = {
     text: 'The master of a cell with one replica extends the sessions after it has been paused, as any other master does.',
     protects: ['SessionOutlivesMaster'],
   },
+  'acknowledge-without-lease': {
+    since: 16,
+    text: 'A client acknowledges an invalidation at once, even if its clock says that the lease in the same reply has already ended.',
+    protects: ['PromptInvalidation'],
+  },
 } as const satisfies Corrections;
 
 export const lacks = correctionChecker<keyof typeof CHUBBY_CORRECTIONS>();

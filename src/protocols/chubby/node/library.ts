@@ -15,6 +15,7 @@ import {
   onDeadline,
   sendCall,
 } from './client-calls.ts';
+import { lacks } from './corrections.ts';
 import { DIRECTORY } from './files.ts';
 import type { Answer, Event, EventKind, KeepAliveReply } from './messages.ts';
 import { ruleOn, type NoteParams } from './notes.ts';
@@ -127,7 +128,7 @@ function onReply(turn: LibraryTurn, from: NodeId, reply: KeepAliveReply): void {
   turn.note('local-lease', { lease: reply.lease, left });
   if (left <= 0 && session === null) return;
   for (const event of reply.events) if (event.number > turn.library.heard) onEvent(turn, event);
-  if (left <= 0) return;
+  if (left <= 0) return acknowledge(turn, reply);
   turn.update({ session: reply.session, jeopardy: false, until: turn.clock + left });
   turn.setTimer('local-lease', left);
   if (jeopardy) {
@@ -138,6 +139,12 @@ function onReply(turn: LibraryTurn, from: NodeId, reply: KeepAliveReply): void {
   // Otherwise a later KeepAlive is already in flight.
   if (reply.number === asked) renew(turn, reply, left);
   sendCall(turn);
+}
+
+/** A reply whose lease has already ended renews nothing, but a write may be waiting for its events to be acknowledged. */
+function acknowledge(turn: LibraryTurn, { number, events }: KeepAliveReply): void {
+  if (events.length === 0 || lacks(turn.env, 'acknowledge-without-lease')) return;
+  if (number === turn.library.asked) sendKeepAlive(turn, true);
 }
 
 function onEvent(turn: LibraryTurn, { number, file, kind }: Event): void {
