@@ -43,7 +43,7 @@ export function withLayout(plugin: ProtocolPlugin, before: Scenario, layout: Lay
   };
 }
 
-/** A setting lists servers as `n1 n2` or as `n1:a n2:b`. It loses the entries of those that were removed. */
+/** A setting lists servers as `n1,n2`, `n1 n2` or `n1:a n2:b`. It keeps its separator, and loses removed servers. */
 function moveSettings(plugin: ProtocolPlugin, before: Scenario, layout: Layout): Scenario['config'] {
   const { settings, siteSetting } = plugin.protocol;
   const names = matchServers(before, layout);
@@ -55,8 +55,9 @@ function moveSettings(plugin: ProtocolPlugin, before: Scenario, layout: Layout):
   const moved = Object.entries(before.config).flatMap(([key, value]) => {
     if (key === siteSetting && (before.sites ?? layout.sites)) return [[key, ''] as const];
     const entries = settings.some((one) => one.key === key && one.kind === 'text') ? String(value).split(/[\s,]+/) : [];
-    const text = entries.flatMap(moveEntry).join(' ');
-    return [[key, text === entries.join(' ') ? value : text] as const];
+    const separator = String(value).includes(',') ? ',' : ' ';
+    const text = entries.flatMap(moveEntry).join(separator);
+    return [[key, text === entries.join(separator) ? value : text] as const];
   });
   return withSiteSetting([], plugin.protocol, Object.fromEntries(moved), layout, undefined);
 }
