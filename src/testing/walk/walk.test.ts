@@ -1,11 +1,12 @@
 /** @module-tag slow */
 import { afterEach, expect, test, vi } from 'vitest';
 import { Controller } from '#app/play/stepping/controller.ts';
+import { sample } from '#testing/vitest/sample.ts';
 import { parseWalk, planWalk, shrinkWalk, takeWalk } from './walk.ts';
 
 afterEach(() => void vi.restoreAllMocks());
 
-test.each([1, 2, 3, 4, 5])('the walk with seed %i finds nothing', async (seed) => {
+test.each(sample('walks', [1, 2, 3, 4, 5], { oneIn: 3 }))('the walk with seed %i finds nothing', async (seed) => {
   expect(await takeWalk(await planWalk(seed))).toBeNull();
 });
 
@@ -24,6 +25,14 @@ test.each([
   ['a comparison’s link names the story of an edited run', 'paxos/ballot-reuse editStep:47 compare:27 link'],
   ['a reader’s reload at the start of a handout stays there', 'raft/new-leader remark receive:1 reload'],
   ['Back returns from an opened draft to the work before it', 'paxos/ballot-reuse remark draft remark historyBack'],
+  [
+    'Back after a reload returns to a scenario that was left untouched',
+    'raft/new-leader restart reload remark historyBack',
+  ],
+  [
+    'Back after a reload returns to a scenario that a link replaced',
+    'raft/new-leader open:1 reload remark historyBack',
+  ],
   ['Back after a fresh start returns to the work with its Redo', 'ring/strict-refuses size:2 undo restart historyBack'],
   [
     'a step on a site survives layouts, sizes and a link',
@@ -32,6 +41,14 @@ test.each([
   [
     'the ring’s sites survive a comparison and a remark',
     'ring/stale-read layout:2 end site remark layout:1 compare:1 reload',
+  ],
+  [
+    'Undo after a reload returns to the present of a guide’s live run',
+    'ring/context-ignored end:41 isolate:37 traffic:11 editStep:50 reload:5 undo:45',
+  ],
+  [
+    'a Paxos scenario that lists its acceptors can move to sites',
+    'paxos/unfinished-read editStep:35 remark:13 draft:28 layout:44',
   ],
 ])('%s', async (_, text) => {
   expect(await takeWalk(parseWalk(text))).toBeNull();

@@ -18,7 +18,12 @@ export function connectWork(lab: Lab, plugins: readonly PluginSource[]): void {
       if (runOnScreen(lab) !== null) return controller.guide?.end();
       // A player that is still in memory comes back with its run.
       const isMissing = /^&(?!open=)/.test(parameters) && controller.linkParameters === '';
-      if (isMissing) await (await loadReturn()).resumeMode(lab, plugins, parameters);
+      if (!isMissing) return;
+      const { lull } = controller;
+      await (await loadReturn()).resumeMode(lab, plugins, parameters);
+      // Starting a player ends the lull that the viewpoint has restored.
+      const isStillThere = lull?.since === lab.store.getState().cursor;
+      if (isStillThere && lull.ending === null && controller.can.playLive) controller.setLull(lull);
     },
     openPlacementPage: () => lab.store.getState().page?.type === 'placement' || lab.openDialog({ type: 'placement' }),
     async openSecondRun() {
