@@ -129,7 +129,6 @@ test('a click takes a zone down and brings it back, here and in an opened second
 });
 
 test('the chart’s menu shows the parts of the latency, which add up, also with 12 shards', async ({ lab, page }) => {
-  skipUnlessSampled();
   await page.setViewportSize({ width: 1100, height: 700 });
   await lab.open(await addressOf({ ...smallStoreTest({ settings: { shards: 12 } }), duration: 3_000 }));
   await expectMeasured(page);
@@ -149,6 +148,7 @@ test('the chart’s menu shows the parts of the latency, which add up, also with
 });
 
 test('a fault that is scheduled for a role says when it has no effect', async ({ lab, page }) => {
+  skipUnlessSampled();
   await lab.open(await addressOf(smallStoreTest({ plan: [], settings: { replication: 'zab' } })));
   await button(page, 'Schedule a fault').click();
   await expect(region(page, 'Schedule a fault')).toBeFocused();
@@ -163,6 +163,7 @@ test('a fault that is scheduled for a role says when it has no effect', async ({
 });
 
 test('an outage leads the page, is shaded and is where the run opens, also on a phone', async ({ lab, page }) => {
+  skipUnlessSampled();
   await lab.open('#/store');
   await field(page, 'Copies').fill('2');
   await lab.press('Enter');
