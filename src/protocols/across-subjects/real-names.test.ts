@@ -95,7 +95,10 @@ async function sentencesAndExportsOf(branch: Branch): Promise<readonly string[]>
 
 /** Ballots have two notations, and the ring's hashes cover the names in its versions. */
 function normalise(text: string): string {
-  return text.replaceAll(/(?<=\d):n(?=\d)/g, '.').replace(/^[\da-f]{8}$/, 'hash');
+  return text
+    .replaceAll(/(?<=\d):n(?=\d)/g, '.')
+    .replace(/^[\da-f]{8}$/, 'hash')
+    .replaceAll(/(?<=#\d+: )(?!0{8})[\da-f]{8}/g, 'hash');
 }
 
 test.each(

@@ -12,3 +12,14 @@ test('text that is in no string table is reported, wherever it appears', async (
   expect(seen.untranslated()).toEqual(['here, canvas: Drawn', 'here, title: twice', 'here, button: Press this']);
   button.remove();
 });
+
+test('the name of an SVG control may repeat a drawn command, but the rest of it is checked', () => {
+  seen.untranslated();
+  seen.place = 'here';
+  const holder = document.createElement('div');
+  const control = (name: string) => `<g aria-label="${name}"><text>c1</text><text>count</text></g>`;
+  holder.innerHTML = `<svg>${control('c1, count, ⟦idle⟧')}${control('c1, count, busy')}</svg>`;
+  document.body.append(holder);
+  expect(seen.untranslated()).toEqual(['here, aria-label: , busy']);
+  holder.remove();
+});

@@ -1,4 +1,5 @@
 /** Collects all text that a page shows: text nodes, accessible names, tooltips and text drawn on canvases. */
+import { joinPhrases } from '#base/prose.ts';
 import { SeenTexts } from './seen-texts.ts';
 
 const ATTRIBUTES = ['alt', 'aria-description', 'aria-label', 'aria-valuetext', 'placeholder', 'title'];
@@ -71,9 +72,13 @@ export class PageTexts extends SeenTexts {
   }
 }
 
-/** A cell's name begins with its visible text, which is checked where it is shown. */
+/** The name of a cell or an SVG control begins with its visible text, which is checked where it is shown. */
 function nameAfterVisibleText(element: Element): string {
   const name = element.getAttribute('aria-label')!;
+  const drawn = joinPhrases(
+    Array.from(element.querySelectorAll('text'), ({ textContent }) => textContent).filter(Boolean),
+  );
+  if (drawn !== '' && name.startsWith(drawn)) return name.slice(drawn.length);
   const [first, ...rest] = name.split('; ');
   return first!.replaceAll(' ', '') === element.textContent.replaceAll(' ', '') ? rest.join('; ') : name;
 }
