@@ -4,6 +4,7 @@ import { encodeLink } from '#app/share/codec.ts';
 import raft from '#protocols/raft/index.ts';
 import { findingsLightAndDark } from './axe.ts';
 import { expect, test, type Lab } from './lab.ts';
+import { skipUnlessSampled } from './sampled.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
@@ -43,6 +44,7 @@ test('by keyboard: a rule is switched off on its line, and stays visible', async
 });
 
 test('by keyboard: a call, its file and a rule’s stored run open, and each leads back', async ({ lab, page }) => {
+  skipUnlessSampled();
   const code = drawerOf(page);
   const button = (name: string) => code.getByRole('button', { name, exact: true });
   const callee = code.getByRole('group', { name: 'syncToDisk' });

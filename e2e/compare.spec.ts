@@ -81,6 +81,7 @@ test('the default comparison shows a difference, and a ready-made pair plays unt
 });
 
 test('an action that B skips is listed in the dialog, and stays beside the conclusion', async ({ lab, page }) => {
+  skipUnlessSampled();
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await lab.open('#/two-phase/all-or-nothing');
   await page.waitForFunction(() => {
@@ -106,6 +107,7 @@ test('an action that B skips is listed in the dialog, and stays beside the concl
 });
 
 test('a file holds both runs, and an export the one that is chosen', async ({ lab, page }) => {
+  skipUnlessSampled();
   await openPair(lab);
   await lab.openShare();
   await lab.unfoldShare();

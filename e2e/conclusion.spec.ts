@@ -1,6 +1,7 @@
 // Tests the end of a story: its conclusion, an experiment and the next story.
 import { findingsLightAndDark } from './axe.ts';
 import { expect, test, type Lab } from './lab.ts';
+import { skipUnlessSampled } from './sampled.ts';
 
 /** The key does nothing at the conclusion, whereas a click would wait for the disabled button. */
 async function conclude(lab: Lab): Promise<void> {
@@ -82,6 +83,7 @@ test('“Without this rule” does not replace a button that was on screen', asy
 });
 
 test('a survived fault links to its turning point, and offers the run without the rule', async ({ lab, page }) => {
+  skipUnlessSampled();
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.setViewportSize({ width: 390, height: 664 });
   await lab.open(SURVIVED_CRASH);
@@ -161,6 +163,7 @@ test('on a slow network, a timeout gives its cause, and the conclusion offers to
 });
 
 test('continuous Play reaches the conclusion, and a reload returns to it', async ({ lab, page }) => {
+  skipUnlessSampled();
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await lab.open('#/raft/election-and-write');
   await conclude(lab);

@@ -2,6 +2,7 @@
 import type { Locator, Page } from '@playwright/test';
 import type { Dialog } from '#app/state.ts';
 import { expect, test } from './lab.ts';
+import { skipUnlessSampled } from './sampled.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
@@ -61,6 +62,7 @@ test('a pasted log is on screen again after a reload, and stays out of the addre
 });
 
 test('a file can be created, renamed, deleted and restored', async ({ lab, page }) => {
+  skipUnlessSampled();
   await lab.open('#/raft/election-and-write');
   await lab.fromMenu('menuitem', 'Write your own protocol');
   const menu = (name: string) => page.getByRole('button', { name: `Files and examples: ${name}`, exact: true });

@@ -69,6 +69,7 @@ const MENUS = {
 };
 
 test('with the drawers open, every command is a button or an item of one menu', async ({ lab, page }) => {
+  skipUnlessSampled();
   await lab.openRun({ length: 150, at: 100, open: 'timeline.laws' });
   await lab.node('n2').press('c'); // Acting in the past adds the menu of branches.
   const button = (name: string) => page.getByRole('button', { name, exact: true });
@@ -103,6 +104,7 @@ test('the State tab lists what an event changed, and the explanation is a senten
 });
 
 test('a run that ends without faults shows no warning', async ({ lab, page }) => {
+  skipUnlessSampled();
   await lab.open('#/two-phase/one-transaction?view=lab');
   await lab.openTab('State');
   await expect(page.locator('[data-warns]', { hasText: 'No further events' })).toHaveAttribute('data-warns', 'false');

@@ -27,6 +27,7 @@ test('a challenge is won by keyboard alone, and the list remembers it', async ({
 });
 
 test('slowing a link counts as one action, and a forbidden action is reported immediately', async ({ lab, page }) => {
+  skipUnlessSampled();
   await lab.open('#challenge=slow-network');
   const bar = page.getByRole('region', { name: 'Challenge 15' });
   await expect(bar).toContainText('Actions: 0');

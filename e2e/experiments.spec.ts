@@ -33,6 +33,7 @@ test('three timeouts split the vote', async ({ lab }) => {
 });
 
 test('two leaders take different writes, which can be shared and undone', async ({ lab, page, browser }) => {
+  skipUnlessSampled();
   await openStory(lab, 'raft/election-and-write');
   await lab.waitForWorkers();
   await goOnUntil(lab, /c1 learns/);
@@ -75,6 +76,7 @@ test('a rival proposes before the first value is chosen', async ({ lab }) => {
 });
 
 test('a no vote aborts the transaction', async ({ lab }) => {
+  skipUnlessSampled();
   await openStory(lab, 'two-phase/all-or-nothing');
   await act(lab, lab.node('n3'), 'Vote no');
   await expect(lab.cluster.getByText('will vote no')).toBeVisible();

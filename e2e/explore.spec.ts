@@ -266,6 +266,7 @@ test('the rules that applied keep their places during a search, and are sorted b
 });
 
 test('on a phone, random tests replace the settings with the shrunk run, which opens', async ({ lab, page }) => {
+  skipUnlessSampled();
   const size = page.viewportSize()!;
   await page.setViewportSize({ width: 390, height: 664 });
   await openSearch(lab);

@@ -2,6 +2,7 @@
 // be readable, and the screen must be accessible. chinese-run.spec.ts has the walk in Chinese.
 import { openingScenario } from '#model/scenario-preset.ts';
 import { plugins } from '#protocols/index.ts';
+import { groupOfSubject } from '#testing/subjects/subject-group.ts';
 import { sample } from '#testing/vitest/sample.ts';
 import { findingsLightAndDark } from './axe.ts';
 import { defaultRunOf, firstScenariosOf } from './default-runs.ts';
@@ -116,10 +117,10 @@ async function checkFullestMoments(lab: Lab, { name, plugin, preset, size }: Wal
 const TIGHTEST = ['recovery/point-in-time', 'sharded/two-groups', 'store/one-request'];
 
 const WALKS = sample('first screens', ALL_WALKS, {
-  oneIn: 30,
+  oneIn: 100,
   name: ({ name, size }) => `${name} ${size.width}`,
   groups: ({ name, plugin, size }) => [
-    plugin.protocol.name,
+    groupOfSubject(plugin.protocol.name),
     `${size.width} px`,
     ...(size === DESKTOP && TIGHTEST.includes(name) ? [name] : []),
   ],

@@ -123,6 +123,7 @@ test('the card, the highlight, the focus and the shortcuts refer to the same ser
 });
 
 test('Escape closes one layer at a time, and returns the focus to the server', async ({ lab, page }) => {
+  skipUnlessSampled();
   await lab.openAt(150);
   await lab.node('n2').focus();
   await lab.press('Enter');

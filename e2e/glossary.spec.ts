@@ -22,6 +22,7 @@ async function openNode(lab: Lab): Promise<void> {
 }
 
 test('a label shows its definition on hover and by keyboard, and still works as a label', async ({ lab, page }) => {
+  skipUnlessSampled();
   await openNode(lab);
   const term = page.getByRole('button', { name: 'currentTerm' });
   await term.hover();

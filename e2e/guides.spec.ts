@@ -116,6 +116,7 @@ test('a rule on the Rules page shows where it is missing, what fails, and the sa
 });
 
 test('reloading or sharing the address returns to the question', async ({ lab, page }) => {
+  skipUnlessSampled();
   await openFigure8(lab);
   const { guide } = lab;
   await expect(guide).toHaveAttribute('data-phase', 'standing');

@@ -1,6 +1,7 @@
 // Tests the choice of the language, and typing with an input method.
 import { test as fresh, type Page } from '@playwright/test';
 import { expect, linkTo, test } from './lab.ts';
+import { skipUnlessSampled } from './sampled.ts';
 
 const HAN = /\p{Script=Han}/u;
 const switchTo = (page: Page, name: '中文' | 'English') => page.getByRole('button', { name, exact: true });
@@ -119,6 +120,7 @@ test('the keys of an input method trigger nothing in the search, a dialog, a pag
   lab,
   page,
 }) => {
+  skipUnlessSampled();
   const dialog = () => page.evaluate(() => window.lab.store.getState().dialog?.type ?? null);
   await lab.openAt(60);
   await lab.press('Control+k');

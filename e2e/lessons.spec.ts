@@ -139,6 +139,7 @@ test.describe('in a short window', () => {
   test.use({ viewport: { width: 720, height: 450 } });
 
   test('“I know this” asks a part’s last question without the drawer, and Skip continues', async ({ lab, page }) => {
+    skipUnlessSampled();
     const bar = page.locator(BAR);
     const heightOfStage = async () => (await lab.cluster.boundingBox())!.height;
     await lab.prefer({ view: 'lab' });

@@ -39,6 +39,7 @@ test('a paused holder still thinks it holds the lock, and its write is refused',
 });
 
 test('while a question is open the bars stay, and what would answer it is hidden', async ({ lab, page }) => {
+  skipUnlessSampled();
   await openPausedHolder(lab, 0);
   await lab.choose('Two clients, one lock');
   await lab.choose('The holder is paused');

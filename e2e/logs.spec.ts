@@ -8,6 +8,7 @@ import { presetOf } from '#testing/runs/scenario-run.ts';
 import { findingsLightAndDark } from './axe.ts';
 import { expect, test, type Lab } from './lab.ts';
 import { openDialog, readTexts, saveSvg } from './picture-dialog.ts';
+import { skipUnlessSampled } from './sampled.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' }, viewport: { width: 1366, height: 650 }, hasTouch: true });
 
@@ -56,6 +57,7 @@ test('a fold opens and closes by mouse, touch and keyboard, and keeps the focus'
 });
 
 test('a repair shows what it overwrote for one round, and a saved picture folds too', async ({ lab, page }) => {
+  skipUnlessSampled();
   await lab.openRun({ ...DIVERGED, length: 846 });
   const overwritten = lab.picture.locator('[data-removal=repair]');
   await expect(overwritten).toHaveText([/was y = 5/, /was x = 99/, /was y = 5/, /was x = 99/]);

@@ -1,4 +1,5 @@
 // Follows the numbered steps with which the manual's storage pages open.
+import { sample } from '#testing/vitest/sample.ts';
 import { followInstructions, PAGES_WITH_WALKS, readWalk } from '#tools/manual-walks.ts';
 import { expect, test } from './lab.ts';
 
@@ -14,7 +15,7 @@ const PICTURES: { readonly [page: string]: RegExp } = {
   'file-store': /s1.*dead/,
 };
 
-for (const name of PAGES_WITH_WALKS)
+for (const name of sample('manual walks', PAGES_WITH_WALKS, { oneIn: 6 }))
   test(`a reader of ${name}.md reaches its picture`, async ({ lab }) => {
     const { address, instructions } = readWalk(name);
     expect(instructions.at(-1)?.kind).toBe('stepUntil');

@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import type { Locator } from '@playwright/test';
 import { expect, test, type Lab } from './lab.ts';
+import { skipUnlessSampled } from './sampled.ts';
 
 interface Step {
   readonly address: string;
@@ -38,6 +39,7 @@ async function stepUntil(lab: Lab, text: string): Promise<void> {
 test.use({ contextOptions: { reducedMotion: 'reduce' }, viewport: { width: 1366, height: 650 } });
 
 test('a reader of the guide crashes the leader, partitions it, and edits a step', async ({ lab }) => {
+  skipUnlessSampled();
   await test.step('Your first run', async ({ titlePath }) => {
     const [open, elect, write, crash, conclude] = readSteps(titlePath.at(-1)!);
     await lab.open(open.address);

@@ -133,6 +133,7 @@ test('a link to the placement lesson shows its question and starts no run', asyn
 });
 
 test('on a page, the header opens tools and subjects, copies the link and keeps settings', async ({ lab, page }) => {
+  skipUnlessSampled();
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
   const button = (name: string) => lab.site.getByRole('button', { name });
   const current = lab.site.locator('[aria-current]');

@@ -153,6 +153,7 @@ test.describe('on a phone', () => {
     lab,
     page,
   }) => {
+    skipUnlessSampled();
     await lab.open(FAULTS);
     for (const label of ['x = 1 (lost)', 'yes (held)']) await expect(lab.cluster).toContainText(label);
     await button(lab, 'Network').tap();

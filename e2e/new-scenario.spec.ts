@@ -4,6 +4,7 @@ import { plugins } from '#protocols/index.ts';
 import raft from '#protocols/raft/index.ts';
 import { sample } from '#testing/vitest/sample.ts';
 import { expect, test } from './lab.ts';
+import { skipUnlessSampled } from './sampled.ts';
 import { testOnSharedPages } from './shared-pages.ts';
 
 const SIZES = sample('cluster sizes', [1, 2, 3, 4, 5, 6, 7, 8, 9], { oneIn: 9 });
@@ -63,6 +64,7 @@ test('an invalid scenario cannot start, and the dialog explains why', async ({ l
 });
 
 test('every protocol can be chosen, with its own settings and rules', async ({ lab, page }) => {
+  skipUnlessSampled();
   await lab.openRun({ length: 60, plan: '' });
   await lab.press('n');
   const dialog = page.getByRole('dialog', { name: 'New scenario' });

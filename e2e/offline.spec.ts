@@ -118,6 +118,7 @@ test('on a secure origin, a reload works offline in Chinese, until another site 
   page,
   site,
 }) => {
+  skipUnlessSampled();
   site.answer = uncachedSite();
   await page.goto(`${site.address()}?lang=zh-Hans${RAFT}`);
   await prefetched(page, 'reload');

@@ -1,5 +1,6 @@
 // Tests the dialog "Your own cluster". What it builds is tested in `src/app/play/cluster`.
 import { expect, test, type Lab } from './lab.ts';
+import { skipUnlessSampled } from './sampled.ts';
 
 const dialogOf = ({ page }: Lab) => page.getByRole('dialog', { name: 'Your own cluster' });
 
@@ -34,6 +35,7 @@ test('three regions take three clicks, and a step on a site follows it into a ne
 });
 
 test('on a phone, each mistake has a message at its field, and the warning stays in view', async ({ lab, page }) => {
+  skipUnlessSampled();
   const dialog = dialogOf(lab);
   const sites = dialog.getByRole('textbox', { name: /^Sites/ });
   const distance = dialog.getByRole('textbox', { name: 'Frankfurt – Tokyo' });

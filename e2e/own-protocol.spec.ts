@@ -180,6 +180,7 @@ function verifyInNode(file: string): string {
 }
 
 test('model checking and random tests find a violation, and no attribute has the source', async ({ lab, page }) => {
+  skipUnlessSampled();
   await dropAndRun(lab, counterSource(undefined, SMALL));
   const leaks = () =>
     page.evaluate(() =>

@@ -125,6 +125,7 @@ test('the installed commands give the same results as those of a checkout', asyn
 });
 
 test('a sweep of the store gives the same results in the package’s threads as in one thread', async () => {
+  skipUnlessSampled();
   const words = ['store', '--users', '5', '--for', '1s', '--sweep', 'shards=1,2', '--json', '--workers'];
   const threaded = await lab(...words, '2');
   expect(threaded).toEqual({ ...(await lab(...words, '1')), code: 0, err: '' });

@@ -184,7 +184,8 @@ const CASES = TRANSLATORS.flatMap(({ browser, translate }) =>
 
 const sampled = sample('translated page', CASES, {
   oneIn: 40,
-  groups: ({ kind, browser }) => [kind, browser],
+  // A walk through the drawers is the longest, and one of them always runs.
+  groups: ({ kind, browser }) => (kind === 'drawers' ? [] : [kind, browser]),
   always: ({ name }) => /^Chrome, (drawers: #\/raft|tool: #\/placement)/.test(name),
 });
 

@@ -2,6 +2,7 @@
 import type { Locator } from '@playwright/test';
 import { commandLabel } from '#model/strings/en-phrases.ts';
 import { expect, test, type Lab } from './lab.ts';
+import { skipUnlessSampled } from './sampled.ts';
 import { sidesOn } from './stage-labels.ts';
 
 const badge = (lab: Lab) => lab.page.getByRole('img', { name: /^Partition \d \| \d$/ });
@@ -26,6 +27,7 @@ test('a loop around two nodes partitions them, and the client stays with the res
 });
 
 test('the keyboard alone creates a partition from custom groups or a preset shape', async ({ lab, page }) => {
+  skipUnlessSampled();
   await lab.openAt(150);
   await lab.command('Partition the cluster');
   const dialog = page.getByRole('dialog', { name: 'Partition the cluster' });
@@ -46,6 +48,7 @@ test('the keyboard alone creates a partition from custom groups or a preset shap
 });
 
 test('a single group does not make a partition', async ({ lab, page }) => {
+  skipUnlessSampled();
   await lab.openAt(150);
   await lab.command('Partition the cluster');
   for (const id of ['n1', 'n2'])
@@ -69,6 +72,7 @@ test('a drag from node to node cuts their link, and a second drag restores it', 
 });
 
 test('clients can write to both sides after the leader is isolated', async ({ lab, page }) => {
+  skipUnlessSampled();
   /** Sends the suggested command from a server's menu. Then it lets the run play. */
   const write = async (server: Locator): Promise<string> => {
     await lab.rightClick(server);
@@ -101,6 +105,7 @@ test('clients can write to both sides after the leader is isolated', async ({ la
 });
 
 test('a client shows its queued requests, and its menu chooses the server to contact', async ({ lab, page }) => {
+  skipUnlessSampled();
   await lab.openAt(150);
   const client = page.getByRole('button', { name: /\bclient c1/ });
   await lab.press('1', 'c'); // Crash the client's server, so that it waits.

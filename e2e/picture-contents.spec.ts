@@ -1,5 +1,6 @@
 /** What a saved picture shows by default, compared with the screen. */
 import { execFileSync, spawnSync } from 'node:child_process';
+import { sample } from '#testing/vitest/sample.ts';
 import { expect, linkTo, test, type Lab } from './lab.ts';
 import { countDifferences, openDialog, readTexts, saved, saveSvg, stageHeightIn } from './picture-dialog.ts';
 import { skipUnlessSampled } from './sampled.ts';
@@ -28,13 +29,15 @@ async function photographStage(lab: Lab, heightPx: number): Promise<Buffer> {
   return stage.screenshot({ animations: 'disabled' });
 }
 
-for (const [story, rounds] of [
+const STORIES = [
   ['raft/election-and-write', 3],
   ['paxos/choosing-a-value', 3],
   ['zab/epoch-and-write', 4],
   ['two-phase/all-or-nothing', 4],
   ['ring/clockwise-write', 2],
-] as const)
+] as const;
+
+for (const [story, rounds] of sample('default pictures', STORIES, { oneIn: 20 }))
   test(`the default picture of ${story} matches the screen`, async ({ lab, page }) => {
     await openStory(lab, story, rounds);
     const sentence = await lab.sentence.innerText();
@@ -55,6 +58,7 @@ for (const [story, rounds] of [
   });
 
 test('librsvg draws the ring as the browser does', async ({ lab, page }) => {
+  skipUnlessSampled();
   test.skip(spawnSync('rsvg-convert', ['--version']).status !== 0, 'There is no rsvg-convert. Install librsvg2-bin.');
   await openStory(lab, 'ring/clockwise-write', 2);
   // librsvg does not load embedded typefaces.
@@ -69,6 +73,7 @@ test('a transaction is legible to scale, and its diagram concludes only when the
   lab,
   page,
 }) => {
+  skipUnlessSampled();
   await openStory(lab, 'two-phase/all-or-nothing', 6);
   const dialog = await openDialog(lab);
   await dialog.getByLabel('Content').selectOption('timeline');
@@ -97,6 +102,7 @@ test('a transaction is legible to scale, and its diagram concludes only when the
 });
 
 test('the pictures of an experiment make sense without its question, and include its fault', async ({ lab, page }) => {
+  skipUnlessSampled();
   const conclude = async (): Promise<void> => {
     while ((await lab.narration.getAttribute('data-kind')) !== 'ending') await lab.goOn();
   };
@@ -150,6 +156,7 @@ test('the diagram of a comparison has both runs, each with its own range', async
 });
 
 test('at a lesson’s question, a picture says no more than the screen', async ({ lab, page }) => {
+  skipUnlessSampled();
   await lab.open('#lesson=minority-entry');
   await lab.settles();
   while ((await lab.root.getAttribute('data-question')) === null) await lab.goOn();
@@ -165,6 +172,7 @@ test('at a lesson’s question, a picture says no more than the screen', async (
 });
 
 test('the drawer saves the view that it shows', async ({ lab, page }) => {
+  skipUnlessSampled();
   await openStory(lab, 'paxos/choosing-a-value', 1);
   await lab.drawerButton('Timeline').click();
   const content = page.getByRole('dialog').getByLabel('Content');

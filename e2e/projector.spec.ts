@@ -5,11 +5,13 @@ import { encodeLoadTest } from '#app/tool-pages/load/load-link.ts';
 import store from '#protocols/store/index.ts';
 import { handoutFrom, TWO_RUNS } from '#testing/app/handouts.ts';
 import { smallStoreTest } from '#testing/app/load-tests.ts';
+import { runsAllCases } from '#testing/vitest/sample.ts';
 import { findings } from './axe.ts';
 import { findClippedText } from './clipped-text.ts';
 import { expect, test, type Lab } from './lab.ts';
 import { expectMeasured } from './measured-page.ts';
 import { openDialog, readTexts, saved } from './picture-dialog.ts';
+import { skipUnlessSampled } from './sampled.ts';
 
 test.use({ viewport: { width: 1280, height: 720 }, contextOptions: { reducedMotion: 'reduce' } });
 
@@ -82,7 +84,7 @@ test('a long rule that is off is presented on one line, beside the title of the 
   expect(x + width).toBeLessThan((await page.getByRole('button', { name: /^History/ }).boundingBox())!.x);
 });
 
-for (const height of HEIGHTS_PX)
+for (const height of runsAllCases() ? HEIGHTS_PX : [Math.min(...HEIGHTS_PX)])
   test(`at ${height} px, both runs’ sentences are whole at every round of a comparison`, async ({ lab, page }) => {
     await page.setViewportSize({ width: 1280, height });
     await lab.open('#/raft/election-and-write');
@@ -116,6 +118,7 @@ test('the placement’s changes stay in view beside own keys', async ({ lab, pag
 });
 
 test('Earlier drafts is in view beside a long list of remarks', async ({ lab, page }) => {
+  skipUnlessSampled();
   await lab.open('#/raft/election-and-write');
   await lab.settles();
   await lab.press('Shift+E');
@@ -130,6 +133,7 @@ test('Earlier drafts is in view beside a long list of remarks', async ({ lab, pa
 });
 
 test('key placement is presented with a remote control, and saved as a picture', async ({ lab, page }) => {
+  skipUnlessSampled();
   await lab.open('#placement');
   const headline = page.locator('[data-part=headline] [data-line=say]');
   await expect(headline).toContainText('Adding n6 moves 17.5% of the keys.');

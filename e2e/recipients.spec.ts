@@ -1,5 +1,6 @@
 // What the recipient of a link may have: no knowledge of the run, a phone, another keyboard or forced colours.
 import { expect, linkTo, test, type Lab } from './lab.ts';
+import { skipUnlessSampled } from './sampled.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
@@ -8,6 +9,7 @@ const watch = (lab: Lab) => button(lab, 'Watch from the start');
 const SENT = { script: ['6 50 crash n2'], length: 150 };
 
 test('Watch from the start survives a reload, and replays the sender’s actions', async ({ lab, page }) => {
+  skipUnlessSampled();
   await lab.open(`${await linkTo({ ...SENT, open: 'none' })}&story=new-leader`);
   await expect(lab.picker).toContainText('+ changes');
   await page.waitForFunction(() => history.state !== null);

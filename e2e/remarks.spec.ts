@@ -4,6 +4,7 @@ import { linkToHandout } from '#app/share/handout-link.ts';
 import { DISARMED_TEXT, handoutFrom, HOSTILE_TEXT, TWO_RUNS } from '#testing/app/handouts.ts';
 import { findings } from './axe.ts';
 import { expect, test } from './lab.ts';
+import { skipUnlessSampled } from './sampled.ts';
 
 test.use({ viewport: { width: 1440, height: 900 }, contextOptions: { reducedMotion: 'reduce' } });
 
@@ -64,6 +65,7 @@ test('a text that is too long for a link is announced, and survives a reload', a
 });
 
 test('an author adds a comparison and a key placement, and a reader goes through both', async ({ lab, page }) => {
+  skipUnlessSampled();
   const second = { protocol: 'zab', servers: 3 };
   await lab.open(
     await linkTo({
@@ -99,6 +101,7 @@ test('an author adds a comparison and a key placement, and a reader goes through
 });
 
 test('a remote control goes from remark to remark, and ends an experiment', async ({ lab, page }) => {
+  skipUnlessSampled();
   await lab.open(`?present${await linkTo(TWO_RUNS)}`);
   await expect(remarkOf(page)).toHaveText('Watch the leader.');
   await lab.press('PageDown');

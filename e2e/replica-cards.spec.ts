@@ -1,5 +1,6 @@
 // Tests experiments with the cards of replicated stores and three-phase commit, up to their conclusions.
 import { expect, test, type Lab } from './lab.ts';
+import { skipUnlessSampled } from './sampled.ts';
 
 async function open(lab: Lab, scenario: string): Promise<void> {
   await lab.page.emulateMedia({ reducedMotion: 'reduce' });
@@ -28,6 +29,7 @@ test('a failover loses a write that a replica has not received', async ({ lab })
 });
 
 test('a promotion beside a running primary ends in a split brain', async ({ lab }) => {
+  skipUnlessSampled();
   await open(lab, 'primary-backup/streaming-replication');
   await onCard(lab, 'n2', 'Promote');
   await advance(lab);
@@ -35,6 +37,7 @@ test('a promotion beside a running primary ends in a split brain', async ({ lab 
 });
 
 test('a shard is unavailable if its group crashes during a move', async ({ lab }) => {
+  skipUnlessSampled();
   await open(lab, 'sharded/transfer');
   await lab.goOn();
   await onCard(lab, 'n3', 'Move shard 3');
@@ -47,6 +50,7 @@ test('a shard is unavailable if its group crashes during a move', async ({ lab }
 });
 
 test('a partition during the pre-commit splits three-phase commit', async ({ lab }) => {
+  skipUnlessSampled();
   await open(lab, 'three-phase/three-phases');
   await advance(lab, /sends PreCommit/);
   await onCard(lab, 'n3', 'Isolate');

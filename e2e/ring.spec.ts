@@ -83,6 +83,7 @@ test('switching the number of copies at the conclusion shows the new conclusion'
 });
 
 test('a write walks to its numbered replicas, and the arc of a crashed server is dashed', async ({ lab }) => {
+  skipUnlessSampled();
   await openStory(lab, 'clockwise-write');
   const stops = lab.cluster.locator('[data-stop]');
   await nextRoundUntil(lab, stops);

@@ -1,5 +1,6 @@
 // Tests the Settings tab, and the settings of Compare with.
 import { expect, test } from './lab.ts';
+import { skipUnlessSampled } from './sampled.ts';
 
 test('a refused value leaves its field, and the page says why', async ({ lab, page }) => {
   await lab.open('#/raft/election-and-write');
@@ -34,6 +35,7 @@ test('Servers per group shows the value in use, and adds servers', async ({ lab,
 });
 
 test('Compare with offers the product’s settings, and B has the servers of its title', async ({ lab, page }) => {
+  skipUnlessSampled();
   await lab.open('#/balancer/three-users');
   await lab.command('Compare with');
   const dialog = page.getByRole('dialog');

@@ -6,6 +6,7 @@ import zab from '#protocols/zab/index.ts';
 import { withPublicUrl } from '#setup/public-url.mjs';
 import { wrap } from '#testing/generators/damaged-links.ts';
 import { expect, test } from './lab.ts';
+import { skipUnlessSampled } from './sampled.ts';
 
 async function linkAt(position: number): Promise<string> {
   const trace = traceUntil(zab.scenarios[0]!.scenario, [], 30);
@@ -40,6 +41,7 @@ test('a damaged address opens the right moment, and an unreadable part is named'
 });
 
 test('a link from another host opens when it is pasted into the page or the search', async ({ lab, page, context }) => {
+  skipUnlessSampled();
   const requests: string[] = [];
   await context.route(/other\.test/, (route) => (requests.push(route.request().url()), route.abort()));
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);

@@ -5,6 +5,7 @@ import { THREE_REGIONS } from '#testing/subjects/sites.ts';
 import { findingsLightAndDark } from './axe.ts';
 import { expect, test, type Lab } from './lab.ts';
 import { openDialog, readTexts, saveSvg } from './picture-dialog.ts';
+import { skipUnlessSampled } from './sampled.ts';
 
 const { servers, clients, network, sites } = assemble(raft, THREE_REGIONS).scenario;
 /** All six nodes have started, and no message is in flight yet. */
@@ -57,6 +58,7 @@ test('a loop around a site tears it off, and a loop around one of its servers ma
   lab,
   page,
 }) => {
+  skipUnlessSampled();
   await lab.openRun(STARTED);
   await lab.lasso('iad-1');
   await expect(site(lab, 'Virginia')).toHaveAccessibleName(/, cut off$/);

@@ -1,6 +1,7 @@
 // Tests the stage with nine servers, and its cards and links. first-screens.spec.ts measures it in every subject.
 import { sample } from '#testing/vitest/sample.ts';
 import { expect, linkTo, test } from './lab.ts';
+import { skipUnlessSampled } from './sampled.ts';
 import { showRun } from './show-run.ts';
 import { expectClearStage, expectTorn, partition } from './stage-checks.ts';
 import { SIZES } from './window-sizes.ts';
@@ -10,6 +11,7 @@ test.use({ contextOptions: { reducedMotion: 'reduce' } });
 const ROUNDS = 4;
 
 test('nine servers fit in three groups, and equal messages share a label', async ({ lab, page }) => {
+  skipUnlessSampled();
   test.setTimeout(180_000);
   const servers = Array.from({ length: 9 }, (_, i) => `n${i + 1}`);
   const groups = [['c1', 'n1', 'n2', 'n3'], ['n4'], ['c2', ...servers.slice(4)]];

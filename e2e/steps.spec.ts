@@ -1,7 +1,9 @@
 // Tests the list of steps, and that a new size keeps the steps.
 import type { Locator } from '@playwright/test';
+import { sample } from '#testing/vitest/sample.ts';
 import { expect, test, type Lab } from './lab.ts';
 import { findingsLightAndDark } from './axe.ts';
+import { skipUnlessSampled } from './sampled.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
@@ -39,6 +41,7 @@ test('steps can be changed, added, repeated and deleted with the keyboard, and t
   lab,
   page,
 }) => {
+  skipUnlessSampled();
   await openRaft(lab);
   await button(lab, 'Edit 600 ms, Write x = 1 on the leader').press('Enter');
   await expect(field(lab, 'Action')).toBeFocused();
@@ -138,7 +141,7 @@ const CHANGES: readonly (readonly [name: string, change: (lab: Lab) => Promise<v
   ],
 ];
 
-for (const [name, change] of CHANGES)
+for (const [name, change] of sample('undone changes', CHANGES, { oneIn: 5 }))
   test(`one Undo takes back ${name} after a reload, and the next one takes back an action`, async ({ lab, page }) => {
     await openRaft(lab);
     const traceOf = () =>
@@ -160,6 +163,7 @@ for (const [name, change] of CHANGES)
   });
 
 test('the steps can be copied as a plan and as a command', async ({ lab, page }) => {
+  skipUnlessSampled();
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
   await openRaft(lab);
   const copied = () => page.evaluate(() => navigator.clipboard.readText());
@@ -188,6 +192,7 @@ for (const scenario of [
   });
 
 test('Compare with offers another number of servers, unless the settings fix it', async ({ lab, page }) => {
+  skipUnlessSampled();
   await openRaft(lab);
   await lab.command('Compare with');
   await page.getByRole('radio', { name: 'Servers' }).check();
@@ -207,6 +212,7 @@ test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true });
 
   test('a step can be deleted, with the sentence still in view', async ({ lab, page }) => {
+    skipUnlessSampled();
     await openRaft(lab);
     await button(lab, /^Edit 900 ms/).tap();
     await expect(button(lab, 'Delete')).toBeInViewport({ ratio: 1 });

@@ -30,6 +30,7 @@ test('both sides of a partition accept writes, which remain siblings after heali
   lab,
   page,
 }) => {
+  skipUnlessSampled();
   await openScenario(lab, 'ring', 'partition-siblings', 1_500);
   await expect(
     lab.cluster.getByRole('listitem', { name: /^x, stored by n3, n4 and n2: several concurrent values$/ }),

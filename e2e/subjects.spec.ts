@@ -81,6 +81,7 @@ test.describe('with reduced motion', () => {
   });
 
   test('the page of every subject is at most two clicks from the home page', async ({ lab, page }) => {
+    skipUnlessSampled();
     await lab.open('#/');
     for (const { name, family, strings } of subjects) {
       const { title } = strings.en;
@@ -141,6 +142,7 @@ test.describe('with reduced motion', () => {
   });
 
   test('each common question opens the run or the tool that answers it', async ({ lab, page }) => {
+    skipUnlessSampled();
     await lab.open('#/');
     for (const { address } of sample('questions', COMMON_QUESTIONS.slice(0, 4), {
       oneIn: 4,

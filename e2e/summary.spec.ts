@@ -9,6 +9,7 @@ import raft from '#protocols/raft/index.ts';
 import { THREE_REGIONS } from '#testing/subjects/sites.ts';
 import { findings } from './axe.ts';
 import { expect, test } from './lab.ts';
+import { skipUnlessSampled } from './sampled.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
@@ -46,6 +47,7 @@ test('a run’s summary can be copied, saved and reloaded, and a row leads to it
 });
 
 test('on a phone, a link opens on the table of failures, and a cell opens its run', async ({ lab, page }) => {
+  skipUnlessSampled();
   await page.setViewportSize({ width: 390, height: 664 });
   await page.goto(`./${await incident()}&open=any-failure`);
   await expect(headlineOf(page)).toHaveText('Survives the loss of any site.', { timeout: 60_000 });

@@ -46,6 +46,7 @@ test('the Timeline opens by round and grows, and its titles and arrows work by m
 });
 
 test('By time first fits the messages, and its shortcuts switch to it', async ({ lab, page }) => {
+  skipUnlessSampled();
   await openStory(lab, 6);
   await lab.press('/');
   await expect(lab.timeline.getByRole('textbox')).toBeFocused();
@@ -92,6 +93,7 @@ test('a long run shows its current round, and leads to earlier ones', async ({ l
 });
 
 test('in a comparison, a title moves both runs, and both diagrams follow', async ({ lab, page }) => {
+  skipUnlessSampled();
   await page.setViewportSize({ width: 1366, height: 650 });
   const [a, b] = [await linkTo({ length: 150 }), await linkTo({ length: 150, plan: '300ms crash n4' })];
   await lab.open(`${a}${b.replace('#s=', '&b=').replace('&t=', '&bt=')}&open=by-round`);
@@ -115,6 +117,7 @@ test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 664 }, hasTouch: true });
 
   test('the diagram replaces the stage, except while a fault needs a server', async ({ lab }) => {
+    skipUnlessSampled();
     await openStory(lab, 2);
     await expect(lab.cluster).toBeHidden();
     await lab.controls.getByRole('button', { name: 'Crash' }).tap();

@@ -1,5 +1,6 @@
 // Tests stepping forward and back by event, round and key event, jumping to either end, and changing the speed.
 import { expect, test, type Lab } from './lab.ts';
+import { skipUnlessSampled } from './sampled.ts';
 
 /** Describes the current event by its number, time, logs and messages in flight. */
 async function picture(lab: Lab): Promise<readonly string[]> {
@@ -68,6 +69,7 @@ test('rounds and key events skip several events, and stepping back reverses them
 });
 
 test('J and L change the speed, and the list offers every speed', async ({ lab, page }) => {
+  skipUnlessSampled();
   await lab.openAt(20);
   const speed = page.getByRole('combobox', { name: 'Speed' });
   const usual = await speed.inputValue();

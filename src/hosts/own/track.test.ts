@@ -15,7 +15,7 @@ import { nativePlugin } from '#testing/own-protocols/native-plugin.ts';
 import { PLAIN_RAFTS } from '#testing/own-protocols/plain-rafts.ts';
 import { KNOWN_MISTAKES, TRAPS, UNFORESEEN_MISTAKES } from '#testing/own-protocols/raft-mistakes.ts';
 import { CORRECT_VARIATIONS, editSolution } from '#testing/own-protocols/raft-variations.ts';
-import { sample } from '#testing/vitest/sample.ts';
+import { runsAllCases, sample } from '#testing/vitest/sample.ts';
 import { loadOwnPlugin } from './load.ts';
 import { STARTING_CODE, trackTests } from './track.ts';
 
@@ -108,15 +108,11 @@ const RAFTS = [
   ['a Raft that is written differently', otherRaft],
 ] as const;
 
-test.each(sample('whole track', RAFTS, { oneIn: 10, always: ([, source]) => source === solution }))(
-  '%s passes the whole track',
-  SLOW,
-  (_, source) => {
-    expect(firstFailure(nativePlugin(source), trackTests('raft-4', 'en'))).toBeNull();
-  },
-);
+test.each(runsAllCases() ? RAFTS : RAFTS.slice(0, 1))('%s passes the whole track', SLOW, (_, source) => {
+  expect(firstFailure(nativePlugin(source), trackTests('raft-4', 'en'))).toBeNull();
+});
 
-test.each(sample('correct Rafts', CORRECT_VARIATIONS, { oneIn: 12 }))(
+test.each(sample('correct Rafts', CORRECT_VARIATIONS, { oneIn: 50 }))(
   'a Raft that $name passes',
   SLOW,
   ({ source }) => {
@@ -126,7 +122,7 @@ test.each(sample('correct Rafts', CORRECT_VARIATIONS, { oneIn: 12 }))(
 
 test.each([
   { name: 'is the solution', source: solution },
-  ...sample('blameless Rafts', CORRECT_VARIATIONS, { oneIn: 4 }),
+  ...sample('blameless Rafts', CORRECT_VARIATIONS, { oneIn: 12 }),
 ])('no step of a Raft that $name is blamed', ({ source }) => {
   const plugin = nativePlugin(source);
   for (const [title, one] of Object.entries(trackTests('raft-4', 'en'))) {

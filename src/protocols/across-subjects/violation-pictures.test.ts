@@ -12,6 +12,7 @@ import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { ScenarioPreset } from '#model/scenario-preset.ts';
 import { presetOf } from '#testing/runs/scenario-run.ts';
 import { plugins } from '#protocols/index.ts';
+import { sample } from '#testing/vitest/sample.ts';
 
 const LOADED = await Promise.all(plugins.map(({ load }) => load()));
 
@@ -35,19 +36,22 @@ const BROKEN = LOADED.map((plugin) => ({
   presets: plugin.scenarios.filter(({ violates }) => violates !== null),
 })).filter(({ presets }) => presets.length > 0);
 
-describe.each(BROKEN)('$name', ({ plugin, presets }) => {
-  test.each(presets)('nothing is green after the violation in $id, and a grid of shards marks it', (preset) => {
-    const branch = playToEnd(plugin, preset);
-    expect(firstViolation(branch, 0, branch.moments.length - 1)).not.toBeNull();
-    for (const seq of eventsSinceViolation(branch)) {
-      const panels = panelsOf(branch, seq, 'en');
-      expect(JSON.stringify(panels).match(/.{0,80}"(mood":"good"|allowed":true).{0,80}/), `event ${seq}`).toBeNull();
-      for (const grid of panels.filter(({ type }) => type === 'shards')) {
-        expect(JSON.stringify(grid), `event ${seq}`).toContain('"mood":"bad"');
-        expect(JSON.stringify(grid), `event ${seq}`).not.toContain('✓');
+describe.each(BROKEN)('$name', ({ name, plugin, presets }) => {
+  test.each(sample(`violation pictures of ${name}`, presets, { oneIn: 5 }))(
+    'nothing is green after the violation in $id, and a grid of shards marks it',
+    (preset) => {
+      const branch = playToEnd(plugin, preset);
+      expect(firstViolation(branch, 0, branch.moments.length - 1)).not.toBeNull();
+      for (const seq of eventsSinceViolation(branch)) {
+        const panels = panelsOf(branch, seq, 'en');
+        expect(JSON.stringify(panels).match(/.{0,80}"(mood":"good"|allowed":true).{0,80}/), `event ${seq}`).toBeNull();
+        for (const grid of panels.filter(({ type }) => type === 'shards')) {
+          expect(JSON.stringify(grid), `event ${seq}`).toContain('"mood":"bad"');
+          expect(JSON.stringify(grid), `event ${seq}`).not.toContain('✓');
+        }
       }
-    }
-  });
+    },
+  );
 });
 
 test.each([

@@ -7,7 +7,7 @@ import { describe, expect, test } from 'vitest';
 import { loadedScenario, loadedServer } from '#testing/toy-protocols/loaded-server.ts';
 import { countBetween, measuredRun } from '#testing/runs/measured-run.ts';
 import { consecutiveSeeds } from '#testing/checkers/random-checks.ts';
-import { sample } from '#testing/vitest/sample.ts';
+import { runsAllCases, sample } from '#testing/vitest/sample.ts';
 import { failuresOf, measureStore } from '#testing/subjects/store-run.ts';
 import { initialLayout, ownerOf } from './node/layout.ts';
 import { storeScenario } from './scenarios/scenarios.ts';
@@ -39,7 +39,8 @@ const GAINS = [
   ['consistent-hash', 1.48],
 ] as const;
 
-test.each(sample('sharding schemes', GAINS, { oneIn: 10 }))(
+// The next test covers the gain from more shards in the sample.
+test.runIf(runsAllCases()).each(GAINS)(
   'with %s sharding, six shards carry %d times the load of three, as their busiest shares predict',
   (sharding, gain) => {
     const [three, six] = [3, 6].map((shards) => {

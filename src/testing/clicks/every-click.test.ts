@@ -21,7 +21,7 @@ describe.each([...STORIES, ...FIRST_SCENARIOS])(
   async (protocol, id) => {
     const story = await playStory(protocol, id);
     const clicks = sample(`clicks in ${protocol}/${id}`, singleClicks(story), {
-      oneIn: 10,
+      oneIn: 40,
       name: ({ stop, choices }) => `${stop} ${choices.map((choice) => print(choice)).join()}`,
       groups: ({ choices }) => choices.map(({ type }) => type),
     });

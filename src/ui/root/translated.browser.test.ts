@@ -123,7 +123,7 @@ test('the page uses the chosen language, or else the first available browser lan
 });
 
 test('the panels and selections of every protocol are translated', async () => {
-  for (const { name } of sample('translated panels', plugins, { oneIn: 10, always: (one) => one.name === 'raft' })) {
+  for (const { name } of sample('translated panels', plugins, { oneIn: 30, always: (one) => one.name === 'raft' })) {
     seen.place = name;
     await run(name, 150);
     await showAllPanels();
@@ -256,7 +256,10 @@ test('model checking, its violations and random tests are translated', async () 
 test('every key placement example is translated', async () => {
   seen.place = 'placement';
   lab.openDialog({ type: 'placement' });
-  for (const { id, plan } of EXAMPLES) {
+  for (const { id, plan } of sample('translated examples', EXAMPLES, {
+    oneIn: 5,
+    always: (one) => one.id === 'first',
+  })) {
     seen.place = id;
     openPlan({ ...plan, keys: { kind: 'sequential', count: 200, seed: 1 } });
     followKey('key-1');

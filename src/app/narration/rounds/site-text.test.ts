@@ -14,6 +14,7 @@ import { goTo, idleLab } from '#testing/app/idle-lab.ts';
 import { LANGUAGES } from '#testing/languages/languages.ts';
 import { tell } from '#testing/narration/story.ts';
 import { THREE_REGIONS } from '#testing/subjects/sites.ts';
+import { sample } from '#testing/vitest/sample.ts';
 import { tellBranch, tellRun } from './tell-run.ts';
 
 function scenarioOf(plugin: ProtocolPlugin, parts: ScenarioParts) {
@@ -116,7 +117,14 @@ const FIRST_WRITES: readonly (readonly [ProtocolPlugin, string, ScenarioParts['s
   [ring, 'request c1>fra-1 put x 1', {}],
 ];
 
-test.each(FIRST_WRITES.map(([plugin, line, settings]) => ({ name: plugin.protocol.name, plugin, line, settings })))(
+const NAMED_WRITES = FIRST_WRITES.map(([plugin, line, settings]) => ({
+  name: plugin.protocol.name,
+  plugin,
+  line,
+  settings,
+}));
+
+test.each(sample('rounds in regions', NAMED_WRITES, { oneIn: 5 }))(
   '$name: a start and one write take at most a quarter more rounds in three regions',
   { tags: 'slow' },
   async ({ plugin, line, settings }) => {

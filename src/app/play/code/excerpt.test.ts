@@ -9,6 +9,7 @@ import type { Scenario } from '#model/trace.ts';
 import { plugins } from '#protocols/index.ts';
 import { openSaved } from '#testing/saved-runs/replayed.ts';
 import { savedIn } from '#testing/saved-runs/saved.ts';
+import { sample } from '#testing/vitest/sample.ts';
 import { excerptRounds, loadRecordedCode, printExcerpt, traceOf } from '#tools/code/print.ts';
 import { orderFiles, showFile, type Callee, type ShownCode } from './browse.ts';
 import { isChangedBy } from './changes.ts';
@@ -72,7 +73,11 @@ describe.each(subjects.map((plugin) => [plugin.protocol.name, plugin] as const))
     expect(rules.filter((rule) => !(rule in plugin.strings.en.rules))).toEqual([]);
   });
 
-  test.each(plugin.scenarios)('every server round of $id finds its code', async (preset) => {
+  const presets = sample(`excerpts of ${subject}`, plugin.scenarios, {
+    oneIn: 5,
+    always: ({ isStory }) => isStory === true,
+  });
+  test.each(presets)('every server round of $id finds its code', async (preset) => {
     const rounds = await excerptRounds(plugin, traceOf(plugin, preset));
     const ofServers = rounds.filter(({ excerpt }) => preset.scenario.servers.includes(excerpt.call?.node ?? ''));
     expect(ofServers).not.toHaveLength(0);

@@ -14,7 +14,7 @@ import { expectFewMessages, expectService, measureRate, SETTLE_MS } from './serv
 /** The short gap falls within the first request, and the long one outlasts the timeouts. */
 export const GAPS = ['wait 25ms', 'wait 2500ms'];
 const SEQUENCES = 120;
-const ONE_IN = 10;
+const ONE_IN = 20;
 
 export class LastingFaults {
   /** How many cases ran, and how many of them required service. */

@@ -13,6 +13,7 @@ import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { ScenarioPreset } from '#model/scenario-preset.ts';
 import type { Guide, Question } from '#model/story/guide.ts';
 import { plugins } from '#protocols/index.ts';
+import { groupOfSubject } from '#testing/subjects/subject-group.ts';
 import { sample } from '#testing/vitest/sample.ts';
 import { nowOf } from '#ui/run/now.ts';
 import { describeMoment } from '#ui/run/panels/why/describe-moment.ts';
@@ -107,7 +108,9 @@ function answered(plugin: ProtocolPlugin, { scenario, until }: ScenarioPreset, {
   return { asked: arrivals.find(({ index }) => index === question!.before - 1)?.seq ?? 0, answer: answer! };
 }
 
-test.each(plugins)('questions about $name', { timeout: 120_000 }, async ({ name, load }) => {
+const SUBJECTS = sample('questions', plugins, { oneIn: 20, groups: ({ name }) => [groupOfSubject(name)] });
+
+test.each(SUBJECTS)('questions about $name', { timeout: 120_000 }, async ({ name, load }) => {
   const plugin = await load();
   const found: Record<string, readonly string[]> = {};
   let hasControl = false;

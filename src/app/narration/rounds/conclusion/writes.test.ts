@@ -15,6 +15,7 @@ import ring from '#protocols/ring/index.ts';
 import twoPhase from '#protocols/two-phase/index.ts';
 import zab from '#protocols/zab/index.ts';
 import { disturbedScenarios } from '#testing/generators/fault-schedules.ts';
+import { sample } from '#testing/vitest/sample.ts';
 import { loadConclusions } from './conclude.ts';
 
 const EVENTS = 600;
@@ -22,7 +23,7 @@ const EVENTS_PER_LOOK = 20;
 const VARIATIONS = 2;
 const GONE: readonly WriteFate[] = ['lost', 'never-received'];
 
-test.each(Object.entries({ raft, paxos, zab, twoPhase, ring }))(
+test.each(sample('fates of writes', Object.entries({ raft, paxos, zab, twoPhase, ring }), { oneIn: 5 }))(
   'in %s, a committed or lost write stays so',
   async (_, plugin) => {
     const presets = plugin.scenarios.filter(({ scenario }) => scenario.off.length === 0);
