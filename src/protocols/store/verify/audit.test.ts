@@ -122,3 +122,12 @@ test('the audit stops the load again after it has restarted a busy client', asyn
   );
   expect(ofClient.slice(ofClient.indexOf('crash')).slice(0, 3)).toEqual(['crash', 'restart', 'load off']);
 });
+
+test('the audit keeps every copy running only if the routers cannot retry a read', async () => {
+  const slowWrites = { shards: 1, routers: 3, readFrom: 'any', deduplication: true, rate: 100, keys: 6, linger: 40 };
+  const auditWith = (routerTimeout: number) =>
+    auditPlan(store, '3s heal', { settings: { ...slowWrites, routerTimeout, routerRetryBudget: 10 }, seed: 1 });
+  const [short, long] = [await auditWith(30), await auditWith(300)];
+  expect([short, long]).toMatchObject([PASSED, PASSED]);
+  expect(long.trace.script.map(([, , choice]) => choice)).toContainEqual({ type: 'crash', node: 's1a' });
+});

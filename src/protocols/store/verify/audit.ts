@@ -7,6 +7,7 @@ import { leavesMajority } from '#protocols/shared/client/verify/audit.ts';
 import { clockCorrections, countRequests, loadResets, request } from '#protocols/shared/kit/verify/audit.ts';
 import { possibleEndings } from '#protocols/shared/kit/verify/final-values.ts';
 import { workConfig } from '#protocols/shared/load/node/settings.ts';
+import { shardTimeout } from '#protocols/store/node/calls.ts';
 import type { MonitorDisk } from '#protocols/store/node/monitor-state.ts';
 import type { Replica } from '#protocols/store/node/replica.ts';
 import { delayBetweenZones, hasPrimaries, storeConfig } from '#protocols/store/node/settings.ts';
@@ -37,7 +38,7 @@ export function storeAudit(run: AuditedRun): AuditPlan {
     obstacle: hasTightTimeouts(run) || hasShortQueues(run) ? 'settings' : null,
     patience: 10_000 + (config.cache ? 2 * config.cacheTtl : 0),
     servers: [BALANCER],
-    tolerates: (down) => !hasPrimaries(config) && leavesMajorities(down),
+    tolerates: (down) => !hasPrimaries(config) && !needsEveryCopy(run) && leavesMajorities(down),
     resets: [{ type: 'latency', latency: [1, LATENCY_MS] }, ...loadResets(run, 'disk', 'slowdown', 'fail')],
     repairs: [...clockCorrections(run), ...repeatedUploads(run)],
     isReady: () => !isResetPending(run),
@@ -46,6 +47,7 @@ export function storeAudit(run: AuditedRun): AuditPlan {
       leaders: () => [...currentLeaders(run).map((leader) => leader.env.self), ...(config.cache ? [CACHE] : [])],
       // A router tries a silent cache again every few seconds, and that read waits for the router's timeout.
       survives: (down) =>
+        !needsEveryCopy(run) &&
         !(down.includes(CACHE) && hasTightTimeouts(run, config.routerTimeout)) &&
         (config.replication === 'primary-async' || leavesMajorities(down)),
     },
@@ -106,17 +108,28 @@ function repeatedUploads(run: AuditedRun): readonly Choice[] {
   return files.filter(([, file]) => !isIntact(file)).map(([key]) => request(env.clients[0]!, `post /${key}`));
 }
 
+/**
+ * A router whose timeout is shorter than a write resends every write, which uses up its retry budget. If it reads from any
+ * copy, it then cannot retry a read of one that is down.
+ */
+function needsEveryCopy({ env }: AuditedRun): boolean {
+  const { readFrom, routerRetryBudget } = storeConfig(env);
+  return readFrom === 'any' && routerRetryBudget > 0 && shardTimeout(env) < callTime(env);
+}
+
+/** How long an idle shard may take to answer one call. */
+function callTime(env: AuditedRun['env']): Millis {
+  const config = storeConfig(env);
+  const work = 2 * (config.diskLatency + Number(env.config['serviceTime']));
+  return work + config.linger + 6 * Math.max(LATENCY_MS, delayBetweenZones(config));
+}
+
 /** Whether the balancer or the client may give up on a write before an idle store has finished it, after `delay`. */
 function hasTightTimeouts({ env }: AuditedRun, delay: Millis = 0): boolean {
-  const config = storeConfig(env);
-  const { diskLatency, linger, deduplication, workload, locks } = config;
-  const call =
-    2 * (diskLatency + Number(env.config['serviceTime'])) +
-    linger +
-    6 * Math.max(LATENCY_MS, delayBetweenZones(config));
+  const { deduplication, workload, locks } = storeConfig(env);
   const calls = 1 + (deduplication ? 2 : 0) + (workload === 'ycsb-f' ? 1 : 0) + (locks === 'none' ? 0 : 2);
   const timeout = Math.min(proxyConfigOf(env).pool.responseTimeoutMs || Infinity, Number(env.config['clientTimeout']));
-  return delay + calls * call > timeout;
+  return delay + calls * callTime(env) > timeout;
 }
 
 /** Whether the chunks of one file, which are sent together, can overflow an idle shard's queue. */
