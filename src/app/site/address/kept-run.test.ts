@@ -8,6 +8,7 @@ import { changeRun, changeSteps } from '#app/play/compare/change-run.ts';
 import { comparisonOf } from '#app/play/compare/comparison-status.ts';
 import { compareWith } from '#app/play/compare/start.ts';
 import { stepsOf } from '#app/play/repeat/step-list.ts';
+import { openScenario } from '#app/play/scenarios/open-scenario.ts';
 import { controllerOf } from '#app/play/stepping/controller.ts';
 import { markPrivate } from '#app/run/private-settings.ts';
 import { signature } from '#app/share/signature.ts';
@@ -81,6 +82,23 @@ test('another link has no branches, and Back returns to them, even after a reloa
   await tab.back();
   expect([branchesOf(tab.lab), tab.lab.store.getState().undoable]).toEqual([BRANCHES, 4]);
 });
+
+test.each(['on the page', 'in the next scenario'])(
+  'Back returns to an untouched scenario that was left through a page, after a reload %s',
+  async (place) => {
+    const tab = await openFakeTab('#/raft/new-leader');
+    await tab.wait();
+    const { id } = tab.lab.screen.work.record;
+    await tab.visit('#/learn');
+    if (place === 'on the page') await tab.reload();
+    await openScenario(tab.lab, plugins, 'paxos', 'ballot-reuse');
+    await tab.wait();
+    if (place === 'in the next scenario') await tab.reload();
+    await tab.back();
+    await tab.back();
+    expect([tab.lab.store.getState().scenarioId, tab.lab.screen.work.record.id]).toEqual(['new-leader', id]);
+  },
+);
 
 test('a reload right after a burst of actions keeps them all', async () => {
   const tab = await openRun();
