@@ -5,8 +5,15 @@ import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Millis } from '#model/protocol.ts';
 import type { Scenario } from '#model/trace.ts';
 
-export async function idleLab(plugin: ProtocolPlugin, scenario: Scenario, time: Millis = 0): Promise<Lab> {
-  const lab = new Lab(async (protocol) => ({ host: new InPlaceHost(protocol), fallback: null }), plugin, scenario, {});
+export async function idleLab(
+  plugin: ProtocolPlugin,
+  scenario: Scenario,
+  time: Millis = 0,
+  scenarioId: string | null = null,
+): Promise<Lab> {
+  const lab = new Lab(async (protocol) => ({ host: new InPlaceHost(protocol), fallback: null }), plugin, scenario, {
+    scenarioId,
+  });
   await goTo(lab, time);
   return lab;
 }

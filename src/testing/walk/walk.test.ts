@@ -23,6 +23,10 @@ test.each([
   ['a link names a story whose rule a task has switched on', 'two-phase/late-vote-broken end task size:2 size:1 link'],
   ['Redo of a first remark ends the guide again', 'paxos/ballot-reuse remark undoRedo:2'],
   ['a comparison’s link names the story of an edited run', 'paxos/ballot-reuse editStep:47 compare:27 link'],
+  [
+    'a link names no story if the screen names none, although the run has come to equal one',
+    'two-phase/deadlock remark:30 undo:25 rule:59 receive:37 undo:27 compare:39 rule:13 link:42',
+  ],
   ['a reader’s reload at the start of a handout stays there', 'raft/new-leader remark receive:1 reload'],
   ['Back returns from an opened draft to the work before it', 'paxos/ballot-reuse remark draft remark historyBack'],
   [

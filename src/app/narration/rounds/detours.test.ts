@@ -34,7 +34,7 @@ import { readingOf } from './stops.ts';
 
 const FIRST = 'election-and-write';
 const open = (plugin: ProtocolPlugin, id: string, time: Millis): Promise<Lab> =>
-  idleLab(plugin, presetOf(plugin, id).scenario, time);
+  idleLab(plugin, presetOf(plugin, id).scenario, time, id);
 const worldOf = (lab: Lab): World => momentOf(lab.store.getState()).world;
 const load = (name: string): Promise<ProtocolPlugin> => plugins.find((source) => source.name === name)!.load();
 
@@ -226,7 +226,9 @@ test.each(STORIES.map((story) => story.join('/')))('an old link to %s has its na
   const [name, id] = story.split('/') as [string, string];
   const plugin = await load(name);
   const { scenario, until } = presetOf(plugin, id);
-  const lab = await reopen(await idleLab(plugin, inFormat5(plugin, scenario)));
+  const sender = await idleLab(plugin, inFormat5(plugin, scenario), 0, id);
+  expect((await linkTo(sender)).fragment).not.toContain('story=');
+  const lab = await reopen(sender);
   const chapters = (rounds: readonly Round[]): readonly string[] => rounds.flatMap(({ chapter }) => chapter ?? []);
   expect(lab.store.getState().scenarioId).toBe(id);
   expect(chapters(await roundsOf(lab, until))).toEqual(chapters((await tell(plugin, scenario, until)).rounds));

@@ -7,11 +7,15 @@ import type { Setting } from '#model/protocol.ts';
 import { presetNamed, versionsOf, type ScenarioPreset } from '#model/scenario-preset.ts';
 import type { Scenario } from '#model/trace.ts';
 
-/** A variant cannot be recognised by value, so its link names the scenario that it came from. */
+/**
+ * A variant cannot be recognised by value, so its link names the scenario that it came from. The name is empty if the run
+ * came from none but would be recognised as one.
+ */
 export function storyParameter(run: Pick<RunState, 'plugin' | 'branch' | 'scenarioId' | 'original'>): string {
   const { plugin, branch, scenarioId, original } = run;
-  if (original.scenarioId === null) return '';
-  const isVariant = scenarioId === null || scenarioIdOf(plugin, branch.scenario) === null;
+  const isRecognised = scenarioIdOf(plugin, branch.scenario) !== null;
+  if (original.scenarioId === null) return isRecognised ? '&story=' : '';
+  const isVariant = scenarioId === null || !isRecognised;
   return isVariant ? `&story=${encodeLinkText(original.scenarioId)}` : '';
 }
 

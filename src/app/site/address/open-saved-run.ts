@@ -53,8 +53,10 @@ export async function openWhatCanBe(
   const { plugin, omittedFixes } = opened;
   const shared = { ...opened.shared, provenance: { ...opened.shared.provenance, omittedFixes } };
   const place = placeIn(plugin, shared.trace.scenario, parameters.get('g'));
+  const story = parameters.get('story');
   const source =
-    place?.scenarioId ?? originalNamed(plugin, parameters.get('story')) ?? scenarioIdOf(plugin, shared.trace.scenario);
+    place?.scenarioId ??
+    (story === '' ? null : (originalNamed(plugin, story) ?? scenarioIdOf(plugin, shared.trace.scenario)));
   const { embedded, preferences } = lab.store.getState();
   // The run opens without its guide if guides are turned off or the lab is embedded.
   const isGuided = place !== null && !embedded && preferences.guides;
