@@ -126,6 +126,7 @@ export default defineConfig({
         test: {
           ...sharedOptions,
           name: 'browser',
+          setupFiles: [...sharedOptions.setupFiles, 'src/testing/vitest/empty-storage.ts'],
           env: { LAB_CASES: process.env['LAB_CASES'] ?? '' },
           include: ['src/**/*.browser.test.ts'],
           browser: {
