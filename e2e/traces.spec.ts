@@ -188,7 +188,9 @@ test('the ShiViz export comes with the regular expression that ShiViz needs', as
     '(?<event>.*)\\n(?<host>\\S*) (?<clock>{.*})',
   );
   await page.getByRole('button', { name: 'Copy the expression' }).click();
-  expect(await page.evaluate(() => navigator.clipboard.readText())).toBe('(?<event>.*)\\n(?<host>\\S*) (?<clock>{.*})');
+  await expect
+    .poll(() => page.evaluate(() => navigator.clipboard.readText()))
+    .toBe('(?<event>.*)\\n(?<host>\\S*) (?<clock>{.*})');
 });
 
 test('a folder with one log per server opens, whether it is chosen or dropped', async ({
