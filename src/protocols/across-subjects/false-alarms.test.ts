@@ -12,6 +12,7 @@ import raft from '#protocols/raft/index.ts';
 import recovery from '#protocols/recovery/index.ts';
 import rowLock from '#protocols/row-lock/index.ts';
 import twoPhase from '#protocols/two-phase/index.ts';
+import zab from '#protocols/zab/index.ts';
 import { auditPlan, withAuditPlan, withStep } from '#testing/checkers/audits.ts';
 import { planResults } from '#testing/runs/correction-pair.ts';
 
@@ -309,4 +310,21 @@ describe('per-slot Paxos decides its whole log again after a power failure', { t
     });
     expect((await auditPlan(stuck, planWith(80), parts)).failure).toMatchObject({ check: 'succeeds' });
   });
+});
+
+test('a ZAB client may lose its session while the audit waits to repeat its request', { tags: 'slow' }, async () => {
+  const plan = `601ms request c2>n2 put x 104; 632ms request c2>n1 put x 100; 934ms request c3>n3 append x 1;
+    934ms request c3 get x; 1137ms request c2 cas x 1 2; 1152ms crash n2; 1152ms restart n2; 1159ms crash n3;
+    1159ms restart n3`;
+  const settings = {
+    initLimit: 5,
+    reads: 'sync',
+    observers: 'n3,n4',
+    counterLimit: 6,
+    sessionLimit: 1,
+    sessions: true,
+    giveUpAfter: 400,
+  };
+  const parts = { servers: 4, clients: 3, seed: 458515, network: { latency: '1-29ms' }, settings };
+  expect(await auditPlan(zab, plan, parts, 47)).toMatchObject({ failure: null, obstacle: null });
 });
